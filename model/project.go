@@ -315,7 +315,6 @@ type ProjectReport struct {
 	WorksDone  int
 	Paid       int
 	PaidGiven  bool // Paid was entered, even if it is 0
-	PaidBefore *int // the ledger's payment progress when the report was made; nil if it had none, or before 0.8.0
 	Words      string
 	StaffID    string
 	Department string // the department whose account made the report; empty for the office's own

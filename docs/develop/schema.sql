@@ -1898,6 +1898,19 @@ CREATE TABLE project_problems (
 );
 CREATE INDEX project_problems_project ON project_problems (project_id, closed_at, due_on);
 
+CREATE TABLE project_readings (
+  project_id CHAR(26) NOT NULL,
+  id CHAR(26) NOT NULL,
+  on_date CHAR(10) NOT NULL,
+  zone VARCHAR(100) NOT NULL,
+  total BIGINT NOT NULL,
+  works MEDIUMTEXT NOT NULL,
+  sets_progress BOOLEAN NOT NULL,
+  works_done INT NOT NULL,
+  paid INT NULL,
+  PRIMARY KEY (project_id, id)
+);
+
 CREATE TABLE project_reports (
   id CHAR(26) NOT NULL PRIMARY KEY,
   project_id CHAR(26) NOT NULL,
@@ -1909,8 +1922,7 @@ CREATE TABLE project_reports (
   department VARCHAR(32) NOT NULL,
   made_at DATETIME(3) NOT NULL,
   corrected_at DATETIME(3) NULL,
-  paid_given BOOLEAN NOT NULL DEFAULT FALSE,
-  paid_before INT NULL
+  paid_given BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX project_reports_project ON project_reports (project_id, on_date, made_at);
 
@@ -3007,4 +3019,13 @@ CREATE TABLE zone_budgets (
   paid_on VARCHAR(10) NOT NULL DEFAULT '',
   paid_outdated BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (zone, street_code)
+);
+
+CREATE TABLE zone_readings (
+  street_code VARCHAR(9) NOT NULL,
+  zone VARCHAR(100) NOT NULL,
+  on_date CHAR(10) NOT NULL,
+  total BIGINT NOT NULL,
+  paid INT NULL,
+  PRIMARY KEY (street_code, zone, on_date)
 );

@@ -14,6 +14,7 @@ func (s *Services) projectEvents() []endings.Event {
 		Columns:      "project_id",
 		Unaffected: map[string]string{
 			"the project's history":          "project_money project_papers project_reports project_steps project_works",
+			"its values by date":             "project_readings",
 			"they still file papers":         "project_departments",
 			"a fact of its day":              "resident_reviews",
 			"read up to the day of the stop": "project_dates",

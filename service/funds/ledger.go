@@ -37,8 +37,6 @@ type Filter struct {
 	Area     string
 	EstateID string        // includes the estate's lifts
 	Until    quantity.Date // the last day of the vouchers
-
-	WithInKind bool // Totals by source also has a row for the value of labour and goods
 }
 
 // applyTo appends the filter's conditions to a query over ledger_lines (alias l), and returns the query and its
@@ -148,10 +146,8 @@ var totals = map[GroupBy]string{
 // are not money. If f names one lift or estate as its Purpose and the key is BySource, f's area and estate are ignored.
 func (s *Service) Totals(ctx context.Context, f Filter, by GroupBy) ([]Total, error) {
 	all, err := totalsOf(s.DB.Read(ctx), f, by)
-	if !f.WithInKind {
-		all, _ = splitInKind(all)
-	}
-	return all, err
+	money, _ := splitInKind(all)
+	return money, err
 }
 
 // splitInKind takes the row for labour and goods out of totals by source, and returns their value apart.

@@ -96,7 +96,13 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := saveParts(tx, e); err != nil {
 		return err
 	}
-	if err := s.saveShared(tx, caller, &row, e.Shared); err != nil {
+	first := newReading(&row, e.Works)
+	first.SetsProgress = true
+	firstDay := findFirstDay(e.Dates, quantity.DateOf(s.Now()))
+	if err := storeReading(tx, first, firstDay); err != nil {
+		return err
+	}
+	if err := s.saveShared(tx, caller, &row, e.Shared, firstDay); err != nil {
 		return err
 	}
 	if err := s.updateEstate(tx, &row); err != nil {
@@ -191,10 +197,13 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 			return err
 		}
 	}
-	if err := s.saveShared(tx, caller, &row, e.Shared); err != nil {
+	if err := s.recordChange(tx, held, &row, e.Works); err != nil {
 		return err
 	}
-	if err := dropEmptyZone(tx, &held.Project); err != nil {
+	if err := s.saveShared(tx, caller, &row, e.Shared, ""); err != nil {
+		return err
+	}
+	if err := s.dropEmptyZone(tx, &held.Project); err != nil {
 		return err
 	}
 	if err := s.updateEstate(tx, &row); err != nil {
@@ -237,10 +246,13 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 				return err
 			}
 		}
+		if err := tx.Exec("DELETE FROM project_readings WHERE project_id = ?", p.ID).Error; err != nil {
+			return fmt.Errorf("delete the readings of project %s: %w", p.ID, err)
+		}
 		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
 			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
 		}
-		if err := dropEmptyZone(tx, held); err != nil {
+		if err := s.dropEmptyZone(tx, held); err != nil {
 			return err
 		}
 		if err := s.updateEstate(tx, held); err != nil {

@@ -44,7 +44,6 @@ func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.P
 			r.Paid = held.Paid
 			r.PaidGiven = held.PaidGiven
 		}
-		r.PaidBefore = held.FindPaid()
 		r.ID, r.ProjectID, r.StaffID, r.Department, r.MadeAt = store.NewID(), p.ID, caller.ID, caller.Department, s.Now()
 		if err := tx.Create(&r).Error; err != nil {
 			return nil, fmt.Errorf("write a report on project %s: %w", p.ID, err)

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -35,16 +36,14 @@ var WorksCategories = []WorksCategory{
 
 const metres = "米"
 
-// Statistics holds the totals of an area's project ledger for a monthly report. Stopped projects and
-// progress reports count up to the month's end; the other figures are current.
+// Statistics holds the totals of an area's project ledger for a monthly report.
 type Statistics struct {
 	Stopped, StoppedInMonth int64
 	Invested                quantity.Fen // 完成投资: the paid part of the projects' total investment
-	// Done holds the completed quantity (完成量) for each entry of WorksCategories, in hundredths of that category's unit. It
-	// is taken from the project ledger as it is now.
+	// Done holds the completed quantity (完成量) for each entry of WorksCategories, in hundredths of that category's unit.
 	Done []int64
-	// Unmeasured counts the work items of finished projects for which nobody has entered the completed quantity (完成量). It
-	// has one count for each entry of WorksCategories.
+	// Unmeasured counts, for each entry of WorksCategories, the work items without a completed quantity (完成量): those of
+	// finished projects, and in a past month those of projects that were entered later.
 	Unmeasured []int
 	// Zones lists the renewal zones (片区) whose projects share one budget. A zone is left out of the sum Invested if its
 	// payment progress (支付进度) is unknown, or if it extends beyond the area that the statistics cover.
@@ -74,123 +73,162 @@ func (v *View) lacksPaid() bool {
 const (
 	stopsIn = `SELECT COUNT(*), COALESCE(SUM(CASE WHEN stopped_on >= @first THEN 1 ELSE 0 END), 0) FROM projects
 WHERE area_code BETWEEN @area AND stopped_on <> '' AND stopped_on <= @last`
-	paidIn = `SELECT p.id, p.total, p.paid, ` + lacksPaid + ` AS lacks_paid FROM projects p
-WHERE p.area_code BETWEEN @area AND ` + hasBegun + ` AND NOT EXISTS (SELECT 1 FROM project_dates s
-WHERE s.project_id = p.id AND s.milestone = 'started' AND s.actual > @last) AND (p.total > 0
-OR NOT EXISTS (SELECT 1 FROM zone_budgets z WHERE z.zone = p.zone AND z.street_code = p.street_code AND z.total > 0))`
-	// reportsAround lists the progress reports of the projects that have one after the month.
-	reportsAround = `SELECT r.project_id, r.on_date, r.paid, r.paid_given, r.paid_before FROM project_reports r
-JOIN projects p ON p.id = r.project_id WHERE p.area_code BETWEEN @area
-AND EXISTS (SELECT 1 FROM project_reports l WHERE l.project_id = p.id AND l.on_date > @last)
-ORDER BY r.on_date, r.made_at, r.id`
-	worksIn = `SELECT w.item, w.unit, SUM(w.done) AS done,
-SUM(w.done = 0 AND EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.actual <> ''
-AND d.milestone IN ('finished', 'accepted'))) AS unmeasured
-FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area GROUP BY w.item, w.unit`
+	linesIn = `SELECT p.id, e.name AS estate, p.street_code, p.zone, p.area_code, p.total, p.works_done, p.stopped_on,
+CASE WHEN p.paid_given OR p.paid > 0 THEN p.paid END AS paid, b.actual AS started, f.actual AS finished,
+a.actual AS accepted FROM projects p JOIN estates e ON e.id = p.estate_id
+LEFT JOIN project_dates b ON b.project_id = p.id AND b.milestone = 'started'
+LEFT JOIN project_dates f ON f.project_id = p.id AND f.milestone = 'finished'
+LEFT JOIN project_dates a ON a.project_id = p.id AND a.milestone = 'accepted'
+WHERE p.area_code BETWEEN @streets ORDER BY p.id`
+	worksIn = `SELECT w.* FROM project_works w JOIN projects p ON p.id = w.project_id WHERE p.area_code BETWEEN @area`
+	zonesIn = "SELECT * FROM zone_budgets WHERE street_code BETWEEN @streets"
 )
 
-// StatisticsOf returns an area's project statistics for the month between the dates first and last. Stopped
-// projects are counted both up to the month's end and within the month. The investment paid leaves out later
-// starts and progress reports. The works completed are the current totals.
+// ledgerLine is what the statistics read of one project.
+type ledgerLine struct {
+	ID, Estate, StreetCode, Zone, AreaCode string
+	Total                                  quantity.Fen
+	WorksDone                              int
+	Paid                                   *int
+	Started, Finished, Accepted, StoppedOn quantity.Date
+	Works                                  []model.WorkDone `gorm:"-"`
+
+	// These two are set only for a past day.
+	paidOn          quantity.Date // the day on which Paid last changed
+	areWorksUnknown bool          // the quantities were first entered after that day
+}
+
+func (l *ledgerLine) finishedOn() quantity.Date { return project.Earliest(l.Finished, l.Accepted) }
+
+func (l *ledgerLine) getPaid() int { return *cmp.Or(l.Paid, new(0)) }
+
+func (l *ledgerLine) hasBegun() bool {
+	return l.getPaid() > 0 || l.WorksDone > 0 || l.Started != "" || l.finishedOn() != ""
+}
+
+func (l *ledgerLine) lacksPaid() bool { return l.Paid == nil && l.hasBegun() }
+
+// ledger holds the projects and zones of whole streets, because a zone may extend beyond a community.
+type ledger struct {
+	lines []*ledgerLine
+	zones map[zoneKey]zone // without their members
+}
+
+func readLedgerLines(db *gorm.DB, values map[string]any) (*ledger, error) {
+	l := &ledger{zones: map[zoneKey]zone{}}
+	if err := db.Raw(linesIn, values).Scan(&l.lines).Error; err != nil {
+		return nil, err
+	}
+	var works []model.ProjectWork
+	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
+		return nil, err
+	}
+	worksOf := store.GroupBy(works, func(w *model.ProjectWork) string { return w.ProjectID })
+	for _, line := range l.lines {
+		line.Works = listWorksDone(worksOf[line.ID])
+	}
+	var budgets []model.ZoneBudget
+	if err := db.Raw(zonesIn, values).Scan(&budgets).Error; err != nil {
+		return nil, err
+	}
+	for _, b := range budgets {
+		l.zones[zoneKey{b.StreetCode, b.Zone}] = newZone(b)
+	}
+	return l, nil
+}
+
+// listSharedZones lists the zones with a shared budget that have one of an area's projects.
+func (l *ledger) listSharedZones(areaCode string) (listed []SharedZone) {
+	members := map[zoneKey][]zoneMember{}
+	var keys []zoneKey
+	for _, p := range l.lines {
+		key := zoneKey{p.StreetCode, p.Zone}
+		if l.zones[key].shared.Total == 0 {
+			continue
+		}
+		members[key] = append(members[key], zoneMember{ID: p.ID, Estate: p.Estate, AreaCode: p.AreaCode,
+			StoppedOn: string(p.StoppedOn), Paid: p.getPaid(), LacksPaid: p.lacksPaid()})
+		if model.IsWithinArea(p.AreaCode, areaCode) && !slices.Contains(keys, key) {
+			keys = append(keys, key)
+		}
+	}
+	slices.SortFunc(keys, func(a, b zoneKey) int {
+		return cmp.Or(cmp.Compare(a.StreetCode, b.StreetCode), cmp.Compare(a.Zone, b.Zone))
+	})
+	for _, key := range keys {
+		z := l.zones[key]
+		z.members = members[key]
+		slices.SortStableFunc(z.members, func(a, b zoneMember) int { return cmp.Compare(a.StoppedOn, b.StoppedOn) })
+		listed = append(listed, z.summarize(key.Zone, areaCode))
+	}
+	return listed
+}
+
+// StatisticsOf returns an area's project statistics for the month between the dates first and last. A past month has
+// the values of its last day.
 func (s *Service) StatisticsOf(ctx context.Context, areaCode string, first, last quantity.Date) (Statistics, error) {
 	out := Statistics{Done: make([]int64, len(WorksCategories)), Unmeasured: make([]int, len(WorksCategories))}
 	db := s.DB.Read(ctx)
-	values := map[string]any{"area": access.Area(areaCode), "first": first, "last": last}
+	values := map[string]any{"area": access.Area(areaCode), "first": first, "last": last,
+		"streets": access.Area(cmp.Or(model.StreetOf(areaCode), areaCode))}
 	if err := db.Raw(stopsIn, values).Row().Scan(&out.Stopped, &out.StoppedInMonth); err != nil {
 		return out, fmt.Errorf("count the stopped projects of area %s: %w", areaCode, err)
 	}
-	if err := out.addInvested(db, values, last); err != nil {
-		return out, fmt.Errorf("add up what is paid for the projects of area %s: %w", areaCode, err)
+	l, err := readLedgerLines(db, values)
+	if err != nil {
+		return out, fmt.Errorf("read the project ledger of area %s: %w", areaCode, err)
 	}
-	if err := out.addWorks(db, values); err != nil {
-		return out, fmt.Errorf("add up the works of area %s: %w", areaCode, err)
+	if last < quantity.DateOf(s.Now()) {
+		if err := l.rewind(db, values, last); err != nil {
+			return out, fmt.Errorf("read the project ledger of area %s on %s: %w", areaCode, last, err)
+		}
 	}
-	var err error
-	out.Zones, err = s.ListSharedZones(ctx, areaCode)
+	out.Zones = l.listSharedZones(areaCode)
 	for _, z := range out.Zones {
 		if z.IsWithin && z.Paid.Share != nil {
 			out.Invested += z.Total * quantity.Fen(*z.Paid.Share) / project.AllDone
 		}
 	}
-	return out, err
+	own := slices.DeleteFunc(l.lines, func(p *ledgerLine) bool { return !model.IsWithinArea(p.AreaCode, areaCode) })
+	for _, p := range own {
+		hasOnlyZoneMoney := p.Total == 0 && l.zones[zoneKey{p.StreetCode, p.Zone}].shared.Total > 0
+		if !hasOnlyZoneMoney {
+			out.addInvested(p)
+		}
+	}
+	out.addWorks(own)
+	return out, nil
 }
 
-// readEarlierPaid returns the payment progress on the day last of each project that has a later progress report: that
-// of its last report until then, or else what the ledger had before its first. Nil means that none was entered.
-func readEarlierPaid(db *gorm.DB, values map[string]any, last quantity.Date) (map[string]*int, error) {
-	var reports []model.ProjectReport
-	if err := db.Raw(reportsAround, values).Scan(&reports).Error; err != nil {
-		return nil, err
+func (s *Statistics) addInvested(p *ledgerLine) {
+	s.Invested += p.Total * quantity.Fen(p.getPaid()) / project.AllDone
+	switch {
+	case p.lacksPaid():
+		s.Unpaid++
+	case p.Total == 0 && p.getPaid() > 0:
+		s.Unbudgeted++
 	}
-	earlier := map[string]*int{}
-	for _, r := range reports {
-		if _, isKnown := earlier[r.ProjectID]; !isKnown {
-			earlier[r.ProjectID] = r.PaidBefore
-		}
-		hasPaid := r.PaidGiven || r.Paid > 0
-		if r.OnDate <= last && hasPaid {
-			earlier[r.ProjectID] = &r.Paid
-		}
-	}
-	return earlier, nil
 }
 
-func (s *Statistics) addInvested(db *gorm.DB, values map[string]any, last quantity.Date) error {
-	earlier, err := readEarlierPaid(db, values, last)
-	if err != nil {
-		return err
-	}
-	var paid []struct {
-		ID        string
-		Total     quantity.Fen
-		Paid      int64 // hundredths of a percent
-		LacksPaid bool
-	}
-	if err := db.Raw(paidIn, values).Scan(&paid).Error; err != nil {
-		return err
-	}
-	for _, p := range paid {
-		if then, hasChanged := earlier[p.ID]; hasChanged {
-			p.LacksPaid = then == nil
-			p.Paid = int64(*cmp.Or(then, new(0)))
-		}
-		s.Invested += p.Total * quantity.Fen(p.Paid) / project.AllDone
-		switch {
-		case p.LacksPaid:
-			s.Unpaid++
-		case p.Total == 0 && p.Paid > 0:
-			s.Unbudgeted++
-		}
-	}
-	return nil
-}
-
-func (s *Statistics) addWorks(db *gorm.DB, values map[string]any) error {
-	var works []struct {
-		Item, Unit string
-		Done       int64
-		Unmeasured int
-	}
-	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
-		return err
-	}
+func (s *Statistics) addWorks(lines []*ledgerLine) {
 	short := make([]int64, len(WorksCategories)) // metres, summed before they are converted to kilometres and rounded down
-	for _, w := range works {
-		i := headingOf(w.Item, w.Unit)
-		if i < 0 {
-			continue
-		}
-		s.Unmeasured[i] += w.Unmeasured
-		if w.Unit == metres {
-			short[i] += w.Done
-		} else {
-			s.Done[i] += w.Done
+	for _, p := range lines {
+		for _, w := range p.Works {
+			i := headingOf(w.Item, w.Unit)
+			switch {
+			case i < 0:
+			case p.areWorksUnknown, w.Done == 0 && p.finishedOn() != "":
+				s.Unmeasured[i]++
+			case w.Unit == metres:
+				short[i] += w.Done
+			default:
+				s.Done[i] += w.Done
+			}
 		}
 	}
 	for i, done := range short {
 		s.Done[i] += done / 1000
 	}
-	return nil
 }
 
 // headingOf returns the index of the first entry of WorksCategories that a work item matches, or -1 if there is none.

@@ -30,7 +30,7 @@ func TestAWorkIsCountedUnderItsHeading(t *testing.T) {
 // TestTheLedgerIsAddedUp counts the investment and works of the area alone.
 func TestTheLedgerIsAddedUp(t *testing.T) {
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
-		s := &Service{DB: db}
+		s := &Service{DB: db, Clock: quantity.Date("2026-05-20").Start}
 		put := func(rows ...any) {
 			t.Helper()
 			err := store.Tx(t.Context(), db, func(tx *gorm.DB) error {
@@ -53,7 +53,7 @@ func TestTheLedgerIsAddedUp(t *testing.T) {
 				"2026-05-01"}, {"520523001002", ""}, {"520524001001", "2026-04-02"},
 		} {
 			id := store.NewID()
-			put(&model.Project{ID: id, Number: id, EstateID: store.NewID(), AreaCode: p.area, CreatedBy: id, Total: 1_000_001,
+			put(&model.Estate{ID: id, Name: id, AreaCode: p.area}, &model.Project{ID: id, Number: id, EstateID: id, AreaCode: p.area, CreatedBy: id, Total: 1_000_001,
 				Paid: 2_550},
 				&model.ProjectDate{ProjectID: id, Milestone: model.Started, Actual: p.started},
 				&model.ProjectWork{ProjectID: id, Position: 1, Class: model.ClassBasic, Item: "雨水管网", Unit: "米", Quantity: 100_000,
@@ -61,11 +61,11 @@ func TestTheLedgerIsAddedUp(t *testing.T) {
 				&model.ProjectWork{ProjectID: id, Position: 2, Class: model.ClassComplete, Item: "加装电梯", Unit: "部", Quantity: 200,
 					Done: int64(i) * 100})
 		}
-		got, err := s.StatisticsOf(t.Context(), "520523001", "2026-04-01", "2026-04-30")
+		got, err := s.StatisticsOf(t.Context(), "520523001", "2026-05-01", "2026-05-31")
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got.Invested != 4*255_000 { // without the one that starts in May
+		if got.Invested != 5*255_000 {
 			t.Errorf("%s invested", got.Invested)
 		}
 		if got.Done[0] != 5*60_050/1000 || got.Done[1] != (0+1+2+3+4)*100 {

@@ -218,7 +218,7 @@ func (l *loader) finishZones() error {
 		if !z.isOutdated || !z.liesWithin(l.caller.AreaCode) {
 			continue
 		}
-		if err := l.storeZonePaid(l.tx, key, z.shared.Paid); err != nil {
+		if err := l.storeZonePaid(l.tx, key, z.shared.Total, z.shared.Paid); err != nil {
 			return err
 		}
 	}

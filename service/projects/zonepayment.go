@@ -48,11 +48,13 @@ func (z zone) findPaid() *int {
 func (z zone) isStale() bool { return z.isOutdated && z.findAgreed() == nil }
 
 // storeZonePaid stores the payment progress (支付进度) of a renewal zone (片区) with today's date; nil clears it.
-func (s *Service) storeZonePaid(tx *gorm.DB, key zoneKey, paid *int) error {
+func (s *Service) storeZonePaid(tx *gorm.DB, key zoneKey, total quantity.Fen, paid *int) error {
 	const update = `UPDATE zone_budgets SET paid = ?, paid_on = ?, paid_outdated = FALSE
 WHERE zone = ? AND street_code = ?`
-	err := tx.Exec(update, paid, quantity.DateOf(s.Now()), key.Zone, key.StreetCode).Error
-	return wrapError(err, "store the share paid of a zone")
+	if err := tx.Exec(update, paid, quantity.DateOf(s.Now()), key.Zone, key.StreetCode).Error; err != nil {
+		return fmt.Errorf("store the share paid of a zone: %w", err)
+	}
+	return s.recordZone(tx, key, Budget{Total: total, Paid: paid}, "")
 }
 
 // outdateZonePaid marks the stored payment progress (支付进度, the percentage of the budget paid out) of p's renewal zone
@@ -76,7 +78,7 @@ func (s *Service) adoptAgreedPaid(tx *gorm.DB, names ...string) error {
 		if !z.isOutdated || z.isStale() {
 			continue
 		}
-		if err := s.storeZonePaid(tx, key, z.findAgreed()); err != nil {
+		if err := s.storeZonePaid(tx, key, z.shared.Total, z.findAgreed()); err != nil {
 			return err
 		}
 	}
@@ -149,7 +151,7 @@ func (s *Service) SetZonePaid(ctx context.Context, caller model.Caller, id strin
 		case !held.MaySetZonePaid(caller):
 			return nil, errZoneOfOthers
 		}
-		if err := s.storeZonePaid(tx, zoneKey{held.StreetCode, held.Zone}, paid); err != nil {
+		if err := s.storeZonePaid(tx, zoneKey{held.StreetCode, held.Zone}, held.Shared.Total, paid); err != nil {
 			return nil, err
 		}
 		if err := s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &held.Project, "change", ""); err != nil {
@@ -169,6 +171,11 @@ type SharedZone struct {
 	IsWithin  bool // all the zone's projects lie in the area
 }
 
+func (z zone) summarize(name, areaCode string) SharedZone {
+	return SharedZone{Name: name, ProjectID: z.members[0].ID, Estate: z.members[0].Estate, Total: z.shared.Total,
+		Paid: z.describePaid(), IsWithin: z.liesWithin(areaCode)}
+}
+
 // ListSharedZones lists the zones with a shared budget that have a project in an area.
 func (s *Service) ListSharedZones(ctx context.Context, areaCode string) ([]SharedZone, error) {
 	const query = `SELECT zone, street_code FROM projects WHERE area_code BETWEEN ? AND zone <> ''
@@ -186,8 +193,7 @@ GROUP BY street_code, zone ORDER BY street_code, zone`
 	var listed []SharedZone
 	for _, key := range keys {
 		if z := zones[key]; z.shared.Total > 0 && len(z.members) > 0 {
-			listed = append(listed, SharedZone{Name: key.Zone, ProjectID: z.members[0].ID, Estate: z.members[0].Estate,
-				Total: z.shared.Total, Paid: z.describePaid(), IsWithin: z.liesWithin(areaCode)})
+			listed = append(listed, z.summarize(key.Zone, areaCode))
 		}
 	}
 	return listed, err

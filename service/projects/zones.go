@@ -67,6 +67,10 @@ type zone struct {
 	isOutdated bool
 }
 
+func newZone(b model.ZoneBudget) zone {
+	return zone{shared: Budget{Total: b.Total, Money: b.Money, Paid: b.Paid}, paidOn: b.PaidOn, isOutdated: b.PaidOutdated}
+}
+
 type zoneMember struct {
 	StreetCode, Zone, AreaCode string
 	ID, Estate, StoppedOn      string
@@ -92,8 +96,7 @@ func readZones(tx *gorm.DB, names []string) (map[zoneKey]zone, error) {
 		return nil, fmt.Errorf("read the budgets of zones: %w", err)
 	}
 	for _, b := range budgets {
-		zones[zoneKey{b.StreetCode, b.Zone}] = zone{shared: Budget{Total: b.Total, Money: b.Money, Paid: b.Paid},
-			paidOn: b.PaidOn, isOutdated: b.PaidOutdated}
+		zones[zoneKey{b.StreetCode, b.Zone}] = newZone(b)
 	}
 	var members []zoneMember
 	if err := tx.Raw(membersOfZones, names).Scan(&members).Error; err != nil {
@@ -175,8 +178,10 @@ func claimNumber(tx *gorm.DB, row *model.Project) error {
 }
 
 // saveShared stores the shared budget of a project's renewal zone (片区), if one is given and it differs from the stored
-// one. It refuses if the zone has projects outside the caller's area.
-func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget) error {
+// one. It refuses if the zone has projects outside the caller's area. A new zone's budget counts from firstDay, or
+// from today if that is empty.
+func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Project, given *Budget,
+	firstDay quantity.Date) error {
 	if given == nil || row.Zone == "" {
 		return nil
 	}
@@ -205,16 +210,17 @@ func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Projec
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&budget).Error; err != nil {
 		return fmt.Errorf("store the budget of a zone: %w", err)
 	}
-	return nil
+	return s.recordZone(tx, zoneKey{row.StreetCode, row.Zone}, shared, firstDay)
 }
 
 // dropEmptyZone deletes the budget of the renewal zone (片区) that a project has left, if no project remains in that
 // zone.
-func dropEmptyZone(tx *gorm.DB, left *model.Project) error {
+func (s *Service) dropEmptyZone(tx *gorm.DB, left *model.Project) error {
 	const drop = `DELETE FROM zone_budgets WHERE zone = @zone AND street_code = @street
 AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @street)`
-	if err := tx.Exec(drop, map[string]any{"zone": left.Zone, "street": left.StreetCode}).Error; err != nil {
-		return fmt.Errorf("delete the budget of an empty zone: %w", err)
+	dropped := tx.Exec(drop, map[string]any{"zone": left.Zone, "street": left.StreetCode})
+	if dropped.Error != nil || dropped.RowsAffected == 0 {
+		return wrapError(dropped.Error, "delete the budget of an empty zone")
 	}
-	return nil
+	return s.recordZone(tx, zoneKey{left.StreetCode, left.Zone}, Budget{}, "")
 }

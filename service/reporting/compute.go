@@ -280,10 +280,11 @@ func (s *Service) computePurpose(ctx context.Context, id string) (*figures, erro
 	if err != nil {
 		return nil, err
 	}
-	totals, err := s.Funds.Totals(ctx, funds.Filter{Purpose: of, WithInKind: true}, funds.BySource)
+	totals, err := s.Funds.Totals(ctx, funds.Filter{Purpose: of}, funds.BySource)
 	if err != nil {
 		return nil, err
 	}
+	delete(pledged, model.InKind) // labour and goods are not money
 	for source, sum := range pledged {
 		f.Money = addToSource(f.Money, Money{Source: source, Pledged: sum.Pledged, Paid: sum.Paid})
 	}

@@ -70,7 +70,7 @@ func (r *BoardRow) newResultCell() sheetCell {
 		cell.Below = "须核查"
 	case c.Outcome == project.NotPassed:
 		cell.Below = describeRefusal(c)
-	case c.Source == project.FromBuildings && c.Outcome == project.Pending:
+	case c.Source == project.FromBuildings && c.Outcome == project.Pending && c.BuildingsPassed == 0:
 	case c.IsVoid():
 		cell.Below = "匿名，" + r.Bar.State
 	case r.Bar != nil && r.Bar.State != words:

@@ -244,6 +244,9 @@ func (c *countySheet) listNotes() []string {
 		"各小区分别计票，同意户数不相加。业主表决的结果按户数和面积一起算。",
 		"居民出资和计划投资都不含按单元办理的加装电梯，已收不含自愿捐款。出资、投诉都是累计数。",
 	}
+	if slices.ContainsFunc(c.rows, (*BoardRow).hasOtherRoll) {
+		notes = append(notes, "“户数”按房屋套数，含商铺、车位；“同意/全部”按当次名册，业主表决中一人有几套的算一户，所以两数可以不同。")
+	}
 	if note := c.describeRates(); note != "" {
 		notes = append(notes, note)
 	}
@@ -276,6 +279,12 @@ func (c *countySheet) describeRates() string {
 		note += strings.Join(others, "、") + "的本行含基本满意，合计不含。"
 	}
 	return note
+}
+
+// hasOtherRoll reports whether a row's consent has another base than its number of homes.
+func (r *BoardRow) hasOtherRoll() bool {
+	roll := findRates(r.reported).participating.Base
+	return roll > 0 && roll != r.Homes
 }
 
 // hasUnevenMoney reports whether a reader who subtracts what is received from what is asked would not get what is open.

@@ -3,10 +3,8 @@ package reporting
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"gongdi/model/quantity"
-	"gongdi/model/rule/lift"
 	"gongdi/service/document"
 	"gongdi/service/projects"
 )
@@ -28,24 +26,12 @@ func newLedgerRows(ledger *projects.Statistics) *ledgerRows {
 	for i, h := range projects.WorksCategories {
 		var done any = quantity.Amount{Hundredths: ledger.Done[i], Unit: h.Unit}
 		if n := ledger.Unmeasured[i]; n > 0 {
-			l.note += fmt.Sprintf("%s有 %d 项已完工的内容完成量未填。", h.Label, n)
+			l.note += fmt.Sprintf("%s有 %d 项内容的完成量未填。", h.Label, n)
 			if ledger.Done[i] == 0 {
 				done = document.NotGiven
 			}
 		}
 		l.add(h.Label, h.Unit, done)
-	}
-	return l
-}
-
-// newUnknownRows returns the monthly report's rows for investment and completed works with a dash in place of each
-// figure. It is for reports on months before the previous one, because the project ledger (项目台账) holds only current
-// values.
-func newUnknownRows() *ledgerRows {
-	l := &ledgerRows{}
-	l.add("完成投资", "元", "—")
-	for _, h := range projects.WorksCategories {
-		l.add(h.Label, h.Unit, "—")
 	}
 	return l
 }
@@ -84,14 +70,12 @@ func (l *ledgerRows) addInvested(ledger *projects.Statistics) {
 	}
 }
 
-var builtStages = []lift.Stage{lift.Acceptance, lift.Settling, lift.Done}
-
-// countBuiltLifts counts the finished lifts in an area that were added through a stairwell's own lift plan (加装电梯). Such
-// lifts are not recorded in the ledger of renewal projects (项目台账).
-func (s *Service) countBuiltLifts(ctx context.Context, area string) (built int, _ error) {
+// countBuiltLifts counts an area's lifts that were finished by the day last through a stairwell's own lift plan (加装电梯).
+// Such lifts are not recorded in the ledger of renewal projects (项目台账).
+func (s *Service) countBuiltLifts(ctx context.Context, area string, last quantity.Date) (built int, _ error) {
 	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: area})
 	for i := range ways {
-		if w := &ways[i]; w.PlanID == w.LeadingID && slices.Contains(builtStages, w.Stage) {
+		if w := &ways[i]; w.PlanID == w.LeadingID && isBetween(w.Facts.FindBuiltDay(), "", last) {
 			built++
 		}
 	}

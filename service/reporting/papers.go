@@ -172,10 +172,8 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, t
 	return rows, nil
 }
 
-// WriteMonthly writes an area's monthly statistics under the headings of the national statistics (住建月报). Quantities of
-// works are the project ledger's current totals, and are left out for months before the previous one. Monthly
-// quantities are not available: the ledger stores none, and progress reports give only a project's overall percentage
-// (形象进度).
+// WriteMonthly writes an area's monthly statistics under the headings of the national statistics (住建月报). Investment
+// and quantities of works are cumulative only, because a ledger that is entered late does not tell their months.
 func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area model.Area, month Month,
 	form ReportFormat,
 	w io.Writer) error {
@@ -240,21 +238,16 @@ func (s *Service) monthlyIndex(ctx context.Context, area model.Area, month Month
 	if err != nil {
 		return index, err
 	}
-	// The ledger has only current totals. They are used for a report made in its month or the next, and left out of a
-	// later one.
 	cumulative := newLedgerRows(&ledger)
-	if !s.Now().Before(month.firstDay().Start().AddDate(0, 2, 0)) {
-		cumulative = newUnknownRows()
-	}
 	index.Rows = append(index.Rows, cumulative.rows...)
 	index.Note = "开工、投资和工程量取自项目台账。完成投资为各项目总投资乘以支付进度，片区共用的投资只计一次，不含未填总投资的项目；" +
-		"投资不含月底以后上传的进度，工程量为截至数据日的累计数；台账不按月登记，本月数和早于上月的累计数以“—”表示。" + cumulative.note
-	built, err := s.countBuiltLifts(ctx, area.Code)
+		"投资和工程量只有累计数，不含月底以后的进度和台账修改。" + cumulative.note
+	built, err := s.countBuiltLifts(ctx, area.Code, month.lastDay())
 	if err != nil {
 		return index, err
 	}
 	if built > 0 {
-		index.Note += fmt.Sprintf("加装电梯只计列入项目台账的；截至数据日，按单元办理的加装电梯已完工 %d 部。", built)
+		index.Note += fmt.Sprintf("加装电梯只计列入项目台账的；按单元办理的加装电梯累计完工 %d 部。", built)
 	}
 	if ledger.Stopped > 0 {
 		index.Rows = append(index.Rows, []any{"终止项目", "个", ledger.StoppedInMonth, ledger.Stopped})
@@ -278,7 +271,7 @@ func (s *Service) readMonthlyMoney(ctx context.Context, area string, month Month
 		return part, err
 	}
 	part := document.ReportPart{Title: "资金（分来源，截至月底）", Heads: workHeads("来源", "到账（元）", "退还（元）", "支出（元）"),
-		Note: "按凭证日期统计，含加装电梯的款项。支出只含经本系统记账的，不等于完成投资。到账已扣除退还。"}
+		Note: "按凭证日期统计，含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。到账已扣除退还。"}
 	totals, err := s.Funds.Totals(ctx, funds.Filter{Area: area, Until: month.lastDay()}, funds.BySource)
 	var sums Sums
 	for _, t := range totals {
@@ -304,7 +297,7 @@ func monthlyMoney(bySource []Money) document.ReportPart {
 		}
 		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received - m.Refunded, m.Refunded, m.Spent})
 	}
-	part.Note = "含加装电梯的款项。支出只含经本系统记账的，不等于完成投资。认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
+	part.Note = "含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
 	return part
 }
 

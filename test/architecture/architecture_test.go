@@ -236,7 +236,7 @@ var owners = map[string]string{
 	"service/privacy": "data_requests",
 	"service/projects": `estate_findings estate_managements project_dates project_days project_money project_papers
 		project_departments project_problems project_reports project_steps project_works projects resident_reviews
-zone_budgets`,
+		project_readings zone_budgets zone_readings`,
 	"service/committees": "body_members foundings resident_bodies",
 	"service/registry": `deaths former_labels binding_tries bindings buildings estates former_owners owners properties
 		property_changes representations roster_dry_runs roster_import_homes roster_imports sms_refusals units wrong_numbers

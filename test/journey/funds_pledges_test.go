@@ -264,7 +264,7 @@ func TestCorrectionsAndRefundsAreNoIncome(t *testing.T) {
 			t.Errorf("a quarter of 500,000 yuan is invested: %v", got)
 		}
 		index = m.sheetOf(m.Get(m.clerk, "/api/v1/staff/reports/monthly.xlsx?month=2024-01").Want(200).Raw, "统计指标")
-		if got := index["完成投资"]; len(got) == 0 || got[len(got)-1] != "—" {
+		if got := index["完成投资"]; len(got) == 0 || !strings.HasPrefix(got[len(got)-1], "0") {
 			t.Errorf("today's investment stands in the report of an earlier year: %v", got)
 		}
 		known := m.Post(m.colleague, "/api/v1/staff/receipts/"+m.Get(m.clerk, "/api/v1/staff/pledges/"+id+

@@ -31,6 +31,7 @@ func TestLabourIsInNoBalanceOfMoney(t *testing.T) {
 			wantAt(t, totals, 1, "total")
 			wantAt(t, totals, 1682_00, "items", 0, "balance_fen")
 		}
+		wantPrinted(t, c.Get(c.clerk, staffAPI+"reports/monthly.pdf"), "合计1,682.001,682.000.000.00")
 		const note = "折价626.00元，算作出资，但不是钱"
 		for _, path := range []string{c.inLedger("ledger.pdf"), staffAPI + "ledger.pdf"} {
 			wantPrinted(t, c.Get(c.clerk, path), note, "合计1,682.000.000.001,682.00", "合计1,682.000.001,682.00")

@@ -65,7 +65,8 @@ func (y *ordinaryYear) printMonths(months ...string) map[string]string {
 	printed := map[string]string{}
 	for _, month := range months {
 		path := "reports/monthly.xlsx?month=" + month
-		printed[month] = fmt.Sprint(y.readShown(path, "小区与户数"), y.readMonthlyCounts(month), y.readShown(path, "资金（分来源，截至月底）"))
+		printed[month] = fmt.Sprint(y.readShown(path, "小区与户数"), y.readShown(path, "统计指标"),
+			y.readShown(path, "资金（分来源，截至月底）"))
 	}
 	return printed
 }
@@ -121,7 +122,8 @@ func (y *ordinaryYear) wantTheReportsToHoldOverNewYear() {
 	y.wantSameYuan("1号院", owner, 6000_00, 3900_00, 2600_00) // 600 + 1,000 + 1,000 are open
 	y.Put(y.clerk, staffAPI+"estates/"+y.estates["9号院"]+"/findings",
 		fields{"findings": []fields{{"aspect": "shanty_town", "answer": "yes", "words": "列入棚改"}}}).Want(200)
-	open("6号院", fields{"batch_year": 2028, "dates": fields{"started": fields{"actual": "2028-01-05"}}})
+	open("6号院", fields{"batch_year": 2028, "paid_bp": 1000, "dates": fields{"started": fields{"actual": "2028-01-05"}}})
+	y.Post(y.clerk, late+"/reports", fields{"on": "2028-01-05", "works_done_bp": 10000, "paid_bp": 9700}).Want(201)
 	if got := y.readMonthlyCounts("2028-01")["完工小区"]; got != [2]int{1, 7} { // 1 to 5, 7 and now 8
 		y.t.Errorf("January has finished %v", got)
 	}

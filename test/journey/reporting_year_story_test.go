@@ -52,9 +52,9 @@ func playOrdinaryYear(t *testing.T, h *apitest.App) *ordinaryYear {
 }
 
 // goTo lets time pass until 11:00 of a day, and logs a new clerk in.
-func (y *ordinaryYear) goTo(day quantity.Date) {
-	y.Wait(day.Start().Add(11 * time.Hour).Sub(y.Now()))
-	y.clerk = y.Staff(model.RoleStreet, apitest.Street)
+func (s *street) goTo(day quantity.Date) {
+	s.Wait(day.Start().Add(11 * time.Hour).Sub(s.Now()))
+	s.clerk = s.Staff(model.RoleStreet, apitest.Street)
 }
 
 func (y *ordinaryYear) importHomes() {

@@ -138,7 +138,7 @@ func (y *ordinaryYear) wantMonthlyReport() {
 	// A payment into a collection pledges what it pays: 1,000 + 1,000 + 400.
 	y.wantTable(path, "资金（分来源，截至数据日）", "直接出资|2,400.00|2,400.00|0.00|0.00", "合计|2,400.00|2,400.00|0.00|0.00")
 	y.wantPaper("reports/monthly.pdf", "46.87%", "小区筹资出资率40.00%", "应出6,000.00元，已交2,400.00元",
-		"有1户的面积未填", "1个已开工的项目支付进度未填", "新增充电桩有1项已完工的内容完成量未填")
+		"有1户的面积未填", "1个已开工的项目支付进度未填", "新增充电桩有1项内容的完成量未填")
 	overview := y.Get(y.clerk, staffAPI+"overview").Want(200)
 	wantAt(y.t, overview, 46.87, "renovation", "done_percent")
 }

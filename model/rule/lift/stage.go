@@ -129,6 +129,18 @@ func (f *Facts) standing() int {
 	return 0
 }
 
+// FindBuiltDay returns the first day on which the lift is known to have been built, or "" if it is not or was given up.
+func (f *Facts) FindBuiltDay() quantity.Date {
+	if f.WithdrawnOn != "" {
+		return ""
+	}
+	day := earliest(f.doneOn("construction"), f.startedOn("inspection"), f.doneOn("registration"))
+	if f.isSettled() {
+		day = earliest(day, f.Money.SettledOn)
+	}
+	return day
+}
+
 func (f *Facts) findStage() (Stage, quantity.Date) {
 	isCleared := f.Agreement.InForce && f.isPublicityOver() && f.Publicity.Objections == 0
 	var clearedOn quantity.Date

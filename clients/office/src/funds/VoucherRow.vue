@@ -31,6 +31,8 @@ const otherWarnings = computed(() =>
 )
 const twins = computed((): Twin[] => (isWaiting.value ? (props.row.voucher?.twins ?? []) : []))
 const hasPaperLine = computed((): boolean => !!props.isNarrow && (props.showsPaper || !props.row.isUsual))
+// Beside a refund, the share would be taken for what is owed back.
+const asked = computed(() => (props.row.voucher?.kind === 'refund' ? undefined : props.row.voucher?.asked_fen))
 const sum = computed(() => (props.isNarrow ? shortYuan : yuan))
 const rejectWord = computed((): string => (paper.value.may_check ? '退回' : '撤回'))
 
@@ -73,7 +75,7 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
           {{ fullDay(paper.received_on) }}<small>{{ paper.entered_staff.name }}</small>
         </td>
       </template>
-      <td class="n soft">{{ row.voucher?.asked_fen === undefined ? '' : sum(row.voucher.asked_fen) }}</td>
+      <td class="n soft">{{ asked === undefined ? '' : sum(asked) }}</td>
       <td class="n" :class="{ open: isWaiting }">{{ sum(paper.amount_fen) }}</td>
       <td class="state">
         <span v-if="excess" class="amber">多 {{ shortYuan(excess) }} 元</span>

@@ -74,7 +74,7 @@ onScopeDispose(() => clearTimeout(later))
 </template>
 
 <style scoped>
-.nav { position: sticky; top: 0; height: 100vh; overflow: auto; }
+.nav { position: sticky; top: 0; z-index: 11; height: 100vh; overflow: auto; }
 nav button { display: flex; align-items: center; gap: 10px; width: 100%; padding: 8px 18px; border: 0; border-radius: 0; background: none; color: inherit; }
 nav button.on { background: rgba(255, 255, 255, .13); color: #fff; box-shadow: inset 3px 0 #fff; font-weight: 600; }
 nav button:focus-visible { outline-color: #fff; outline-offset: -2px; }

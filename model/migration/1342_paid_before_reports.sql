@@ -1,2 +1,0 @@
--- compatible
-ALTER TABLE project_reports ADD COLUMN paid_before INT NULL;
