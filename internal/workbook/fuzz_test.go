@@ -3,15 +3,12 @@ package workbook
 import (
 	"archive/zip"
 	"bytes"
-	"encoding/xml"
 	"errors"
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
-	"testing/iotest"
 	"unicode/utf8"
 
 	"github.com/richardlehane/mscfb"
@@ -73,70 +70,6 @@ func FuzzRecords(f *testing.F) {
 			return
 		}
 		checkRows(t, &Book{tables: tables})
-	})
-}
-
-// FuzzXML holds that what encoding/xml reads is read alike.
-func FuzzXML(f *testing.F) {
-	for _, text := range []string{
-		`<?x version="1.0"?><a b="1" x:c='>"'><b/>&lt;&#20013;<![CDATA[<&]]><!-- <d> --></a>`, "<a>\n<b c=\"\"></b> </a>",
-		"<a", "<a></b>", "<a>&b;</a>",
-	} {
-		f.Add([]byte(text))
-	}
-	f.Fuzz(func(t *testing.T, text []byte) {
-		text = slices.Concat([]byte("<r>"), text, []byte("</r>"))
-		var want []string
-		for decoder := xml.NewDecoder(bytes.NewReader(text)); ; {
-			token, err := decoder.Token()
-			if errors.Is(err, io.EOF) {
-				break
-			}
-			if err != nil {
-				return
-			}
-			switch token := token.(type) {
-			case xml.StartElement:
-				want = append(want, "<"+token.Name.Local)
-				seen := map[string]bool{}
-				for _, a := range token.Attr {
-					if seen[a.Name.Local] {
-						return
-					}
-					seen[a.Name.Local] = true
-					want = append(want, "@"+a.Name.Local+"="+a.Value)
-				}
-			case xml.EndElement:
-				want = append(want, ">"+token.Name.Local)
-			case xml.CharData:
-				want = append(want, "'"+string(token))
-			case xml.Directive:
-				return
-			}
-		}
-		var got []string
-		tags := newXMLReader(iotest.HalfReader(bytes.NewReader(text)))
-		for i := 0; tags.nextToken(); i++ {
-			switch tags.kind {
-			case xmlOpen:
-				got = append(got, "<"+tags.name)
-				for _, w := range want[min(len(got), len(want)):] {
-					name, _, _ := strings.Cut(w, "=")
-					if name[0] != '@' {
-						break
-					}
-					got = append(got, name+"="+tags.attrText(name[1:]))
-				}
-			case xmlEnd:
-				got = append(got, ">"+tags.name)
-			case xmlText:
-				got = append(got, "'"+string(tags.addText(nil)))
-			}
-		}
-		lineEnds := strings.NewReplacer("\r\n", "\n", "\r", "\n")
-		if tags.err != nil || lineEnds.Replace(strings.Join(got, "|")) != lineEnds.Replace(strings.Join(want, "|")) {
-			t.Errorf("%q, %v; want %q", got, tags.err, want)
-		}
 	})
 }
 

@@ -73,3 +73,7 @@ func isOpenDocumentText(mimetype *zip.File) bool {
 	name, err := io.ReadAll(io.LimitReader(content, 100))
 	return err == nil && strings.HasSuffix(string(name), "opendocument.text")
 }
+
+// AdviceForNoHeader ends each importer's error about missing headings. A UTF-8 file with a cut character is read as
+// GB 18030, and then has none that are known.
+const AdviceForNoHeader = "。已有表头的，请" + saveAsXLSX + "后再上传"

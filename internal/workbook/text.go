@@ -4,25 +4,30 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"strings"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding"
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/runes"
 	"golang.org/x/text/transform"
 )
 
 // A textFile is a spreadsheet in a text format: CSV, HTML or XML.
 type textFile struct {
-	src      io.ReaderAt
-	size     int64
+	data     []byte
 	encoding encoding.Encoding
 }
 
+// openText reads a text file. A charset that it declares is ignored, because programs copy that from elsewhere.
 func openText(src io.ReaderAt, size int64) ([]table, error) {
-	file, err := decodeText(src, size)
-	if err != nil {
-		return nil, err
+	file := &textFile{data: make([]byte, size), encoding: unicode.UTF8}
+	if _, err := io.ReadFull(io.NewSectionReader(src, 0, size), file.data); err != nil {
+		return nil, ErrUnreadable
+	}
+	if !utf8.Valid(file.data) {
+		file.encoding = simplifiedchinese.GB18030
 	}
 	head := make([]byte, 1<<10)
 	n, err := io.ReadFull(file.newReader(), head)
@@ -31,6 +36,8 @@ func openText(src io.ReaderAt, size int64) ([]table, error) {
 	}
 	head = bytes.TrimSpace(head[:n])
 	switch {
+	case bytes.ContainsFunc(head, isBinary):
+		return nil, ErrUnreadable
 	case !bytes.HasPrefix(head, []byte("<")):
 		return openCSV(file)
 	case bytes.Contains(head, []byte("urn:schemas-microsoft-com:office:spreadsheet")) &&
@@ -40,62 +47,15 @@ func openText(src io.ReaderAt, size int64) ([]table, error) {
 	return openHTML(file)
 }
 
-// decodeText detects a text file's encoding: UTF-16 by its byte order mark, otherwise UTF-8 if the non-ASCII bytes
-// mostly fit, and else GB 18030. A charset that an HTML page declares is ignored, because programs copy it from
-// elsewhere.
-func decodeText(src io.ReaderAt, size int64) (*textFile, error) {
-	head := make([]byte, 3)
-	n, err := src.ReadAt(head, 0)
-	if err != nil && !errors.Is(err, io.EOF) {
-		return nil, ErrUnreadable
-	}
-	if head = head[:n]; bytes.HasPrefix(head, []byte("\xff\xfe")) || bytes.HasPrefix(head, []byte("\xfe\xff")) {
-		return &textFile{src: src, size: size, encoding: unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)}, nil
-	}
-	t := &textFile{src: src, size: size, encoding: unicode.UTF8BOM}
-	fitting, strange, err := t.countCharacters()
-	if strange > fitting { // a few invalid bytes may be characters that a program cut in half
-		t.encoding = simplifiedchinese.GB18030
-	}
-	return t, err
-}
-
-// countCharacters returns the number of valid non-ASCII UTF-8 characters in the file, and the number of invalid bytes.
-// It returns ErrUnreadable if the file has control characters that show it is not text.
-func (t *textFile) countCharacters() (fitting, strange int, err error) {
-	src := io.NewSectionReader(t.src, 0, t.size)
-	buf := make([]byte, 64<<10)
-	rest := 0
-	for {
-		n, err := src.Read(buf[rest:])
-		ended := errors.Is(err, io.EOF)
-		if err != nil && !ended {
-			return 0, 0, ErrUnreadable
-		}
-		b := buf[:rest+n]
-		for len(b) > 0 && (utf8.FullRune(b) || ended) {
-			r, size := utf8.DecodeRune(b)
-			switch {
-			case r == utf8.RuneError && size == 1:
-				strange++
-			case r >= utf8.RuneSelf:
-				fitting++
-			case r < ' ' && r != '\t' && r != '\n' && r != '\r' && r != '\f' && r != endOfFile:
-				return 0, 0, ErrUnreadable
-			}
-			b = b[size:]
-		}
-		if ended {
-			return fitting, strange, nil
-		}
-		rest = copy(buf, b)
-	}
-}
-
 // endOfFile is the Ctrl-Z byte with which DOS programs end a text file.
 const endOfFile = 0x1A
 
-// newReader returns a reader of the whole file, converted to UTF-8.
+// isBinary reports whether r is a control character that no text file has.
+func isBinary(r rune) bool { return r < ' ' && !strings.ContainsRune("\t\n\r\f\x1a", r) }
+
+// newReader returns a reader of the whole file, converted to UTF-8. A byte order mark prevails over t.encoding.
 func (t *textFile) newReader() io.Reader {
-	return transform.NewReader(io.NewSectionReader(t.src, 0, t.size), t.encoding.NewDecoder())
+	// After UTF-8's own mark BOMOverride passes invalid bytes on, so they are replaced here.
+	decoder := transform.Chain(unicode.BOMOverride(t.encoding.NewDecoder()), runes.ReplaceIllFormed())
+	return transform.NewReader(bytes.NewReader(t.data), decoder)
 }

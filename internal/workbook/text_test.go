@@ -136,9 +136,18 @@ func TestTextsThatAreNoListAreRefused(t *testing.T) {
 	}
 }
 
-func TestACharacterCutInHalfSpoilsItsCellOnly(t *testing.T) {
-	if got, want := read(t, []byte("房号,产权人\n101,张三\n102,李\xe5\x9b\n")),
-		lines("[Sheet1]", "1: 房号 产权人", "2: 101 张三", "3: 102 !李\ufffd"); got != want {
+// Its few bytes that are no UTF-8 must not be taken for cut characters.
+func TestAShortFileInGBKIsRead(t *testing.T) {
+	file, err := simplifiedchinese.GBK.NewEncoder().Bytes([]byte("小区,楼\n卫校,1\n学校,2\n毛纺,3\n"))
+	must(t, err)
+	if got, want := read(t, file), lines("[Sheet1]", "1: 小区 楼", "2: 卫校 1", "3: 学校 2", "4: 毛纺 3"); got != want {
+		t.Errorf("got\n%s", got)
+	}
+}
+
+func TestAfterAByteOrderMarkACharacterCutInHalfSpoilsItsCellOnly(t *testing.T) {
+	if got, want := read(t, []byte("\ufeff房号,产权人\n101,张三\n102,李\xe5\x9b\n")),
+		lines("[Sheet1]", "1: 房号 产权人", "2: 101 张三", "3: 102 !李\ufffd\ufffd"); got != want {
 		t.Errorf("got\n%s", got)
 	}
 }

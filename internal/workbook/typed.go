@@ -41,10 +41,10 @@ func (c Cell) Typed() (text string, ok bool) {
 			return c.Text, true
 		}
 		if m := monthAndDay.FindStringSubmatch(text); m != nil {
-			return monthDay(parseCount([]byte(m[1])), parseCount([]byte(m[2])))
+			return monthDay(parseCount(m[1]), parseCount(m[2]))
 		}
 		if m := dayAndMonth.FindStringSubmatch(text); m != nil && slices.Contains(months, m[2]) {
-			return monthDay(slices.Index(months, m[2])+1, parseCount([]byte(m[1])))
+			return monthDay(slices.Index(months, m[2])+1, parseCount(m[1]))
 		}
 		return c.Text, !otherDate.MatchString(text)
 	default:

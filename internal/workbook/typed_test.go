@@ -84,8 +84,8 @@ func TestColumnsAreNamedAsInASpreadsheet(t *testing.T) {
 		if got := ColumnLetters(column); got != want {
 			t.Errorf("%d is %q, want %q", column, got, want)
 		}
-		if want != "" && columnOf([]byte(want+"12")) != column {
-			t.Errorf("%s is %d", want, columnOf([]byte(want+"12")))
+		if want != "" && columnOf(want+"12") != column {
+			t.Errorf("%s is %d", want, columnOf(want+"12"))
 		}
 	}
 }

@@ -91,29 +91,31 @@ func (x *xlsx) readShared(links []link) (err error) {
 	return nil
 }
 
-// readPart calls visit for each XML token of the named part, which may unpack to at most limit bytes. A missing part is
-// not an error.
-func (x *xlsx) readPart(name string, limit uint64, visit func(*xmlReader) error) error {
-	return x.readThrough(name, limit, func(r io.Reader) io.Reader { return r }, visit)
-}
-
-// readThrough is like readPart, but first wraps the part's reader with the given function.
-func (x *xlsx) readThrough(name string, limit uint64, through func(io.Reader) io.Reader,
-	visit func(*xmlReader) error) error {
+// openPart opens the named part, which may unpack to at most limit bytes. A missing part is empty.
+func (x *xlsx) openPart(name string, limit uint64) (io.ReadCloser, error) {
 	part := x.parts[strings.ToLower(name)]
 	if part == nil {
-		return nil
+		return io.NopCloser(strings.NewReader("")), nil
 	}
 	if part.UncompressedSize64 > limit {
-		return tooLarge("表格太大：解压后一个工作表最多 %d MB、文字最多 %d MB，请删除用不到的行和列，或者分成几个文件",
+		return nil, tooLarge("表格太大：解压后一个工作表最多 %d MB、文字最多 %d MB，请删除用不到的行和列，或者分成几个文件",
 			maxUnpacked>>20, maxTexts>>20)
 	}
 	content, err := part.Open()
 	if err != nil {
-		return ErrUnreadable
+		return nil, ErrUnreadable
+	}
+	return content, nil
+}
+
+// readPart calls visit for each XML token of the part that openPart opens.
+func (x *xlsx) readPart(name string, limit uint64, visit func(*xmlReader) error) error {
+	content, err := x.openPart(name, limit)
+	if err != nil {
+		return err
 	}
 	defer func() { _ = content.Close() }()
-	tags := newXMLReader(through(content))
+	tags := newXMLReader(content)
 	for tags.nextToken() {
 		if err := visit(tags); err != nil {
 			return err
@@ -137,13 +139,13 @@ func (x *xlsx) readLinks(from string) (links []link, err error) {
 		if len(links) > maxParts {
 			return ErrTooLarge
 		}
-		target := strings.ReplaceAll(tags.attrText("Target"), `\`, "/")
+		target := strings.ReplaceAll(tags.attribute("Target"), `\`, "/")
 		if absolute, ok := strings.CutPrefix(target, "/"); ok {
 			target = absolute
 		} else {
 			target = path.Join(folder, target)
 		}
-		links = append(links, link{id: tags.attrText("Id"), kind: path.Base(tags.attrText("Type")), target: target})
+		links = append(links, link{id: tags.attribute("Id"), kind: path.Base(tags.attribute("Type")), target: target})
 		return nil
 	})
 	return links, err
@@ -179,7 +181,7 @@ func (r *textReader) visitTag(tags *xmlReader) {
 	switch {
 	case tags.kind == xmlText && r.inside && !r.sound:
 		r.text = tags.addText(r.text)
-		if len(bytes.TrimSpace(tags.raw)) > 0 {
+		if len(bytes.TrimSpace(tags.text)) > 0 {
 			r.runs |= cmp.Or(r.font, cellFont)
 		}
 	case tags.kind != xmlText && tags.name == "t":
@@ -196,7 +198,7 @@ func (r *textReader) visitTag(tags *xmlReader) {
 }
 
 // isOn parses the val attribute of an on/off element such as <strike/>. Only "0" and "false" mean off.
-func isOn(value []byte) bool { return string(value) != "0" && string(value) != "false" }
+func isOn(value string) bool { return value != "0" && value != "false" }
 
 func (r *textReader) endText() (string, runFonts) {
 	text, runs := string(r.text), cmp.Or(r.runs, cellFont)
@@ -237,7 +239,7 @@ func (x *xlsx) readStyles(name string) error {
 		case tags.name == "strike" && ofFonts:
 			struck[fonts-1] = isOn(tags.attribute("val"))
 		case tags.name == "numFmt":
-			custom[parseCount(tags.attribute("numFmtId"))] = tags.attrText("formatCode")
+			custom[parseCount(tags.attribute("numFmtId"))] = tags.attribute("formatCode")
 		case tags.name == "xf" && ofCells:
 			id := parseCount(tags.attribute("numFmtId"))
 			format, ok := known[id]
@@ -268,19 +270,19 @@ func (x *xlsx) readSheets(main string, links []link) ([]table, error) {
 		}
 		switch tags.name {
 		case "workbookPr": // Excel 2013 and later write a second one, without the flag
-			flag := string(tags.attribute("date1904"))
+			flag := tags.attribute("date1904")
 			x.from1904 = x.from1904 || flag == "1" || flag == "true"
 		case "sheet":
-			if state := string(tags.attribute("state")); state == "hidden" || state == "veryHidden" {
+			if state := tags.attribute("state"); state == "hidden" || state == "veryHidden" {
 				return nil
 			}
 			if len(tables) >= maxParts {
 				return ErrTooLarge
 			}
-			if target, ok := targets[tags.attrText("id")]; ok {
+			if target, ok := targets[tags.attribute("id")]; ok {
 				s := &xlsxSheet{book: x, part: target}
 				x.sheets = append(x.sheets, s)
-				tables = append(tables, table{name: tags.attrText("name"), rows: s.readRows})
+				tables = append(tables, table{name: tags.attribute("name"), rows: s.readRows})
 			}
 		}
 		return nil
@@ -288,8 +290,8 @@ func (x *xlsx) readSheets(main string, links []link) ([]table, error) {
 	return tables, err
 }
 
-// parseCount parses a non-negative integer from an attribute's bytes. It returns 0 if they are empty or not a number.
-func parseCount(raw []byte) int {
+// parseCount parses a non-negative integer from an attribute. It returns 0 if that is empty or not a number.
+func parseCount(raw string) int {
 	n := 0
 	for _, c := range raw {
 		if c < '0' || c > '9' || n > 1<<30 {

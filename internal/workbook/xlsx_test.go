@@ -93,7 +93,7 @@ func xlsxOf(t testing.TB, sheet string, formats ...string) []byte {
 	cells := `</numFmts><cellStyleXfs><xf numFmtId="14"/></cellStyleXfs><cellXfs><xf numFmtId="0"/>`
 	for i, f := range formats {
 		id := 176 + i
-		if builtin := parseCount([]byte(f)); builtin > 0 {
+		if builtin := parseCount(f); builtin > 0 {
 			id = builtin
 		} else {
 			styles += fmt.Sprintf(`<numFmt numFmtId="%d" formatCode="%s"/>`, id, strings.ReplaceAll(f, `"`, "&quot;"))

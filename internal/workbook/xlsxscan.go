@@ -2,73 +2,92 @@ package workbook
 
 import (
 	"bytes"
+	"cmp"
 	"io"
 	"strings"
 )
 
-// scanSheets makes a first pass over the sheets without parsing their cells. It collects the merged ranges, which come
-// after the rows in the file, and rejects an oversized workbook before memory is spent on its rows.
+// scanSheets rejects an oversized workbook before time is spent on its XML, and then collects the merged ranges, which
+// come after the rows in the file.
 func (x *xlsx) scanSheets() error {
 	count := valueCounter{allowed: x.allowed}
+	for _, s := range x.sheets {
+		if err := s.countValues(&count); err != nil {
+			return err
+		}
+	}
 	merges := 0
 	for _, s := range x.sheets {
-		err := x.readThrough(s.part, maxUnpacked, count.over, s.scanTag)
-		merges += len(s.scanned.waiting)
-		switch {
-		case count.values > Large.Cells:
-			return tooManyCells(Large.Cells)
-		case count.bytes > maxUnpackedInAll:
-			return tooLarge("表格太大：解压后全部工作表最多 %d MB，请删除用不到的工作表", maxUnpackedInAll>>20)
-		case count.isOverExpanded():
-			return errExpansion
-		case merges > 10*maxMerges:
-			return tooLarge("合并单元格太多：一个文件最多 %d 万处，请取消合并后再上传", 10*maxMerges/10_000)
-		case err != nil:
+		if !s.hasMerges {
+			continue
+		}
+		if err := x.readPart(s.part, maxUnpacked, s.scanTag); err != nil {
 			return err
+		}
+		merges += len(s.scanned.waiting)
+		if merges > 10*maxMerges {
+			return tooLarge("合并单元格太多：一个文件最多 %d 万处，请取消合并后再上传", 10*maxMerges/10_000)
 		}
 	}
 	return nil
 }
 
-func (s *xlsxSheet) scanTag(tags *xmlReader) error {
-	if tags.kind == xmlOpen && tags.name == "sheetData" {
-		tags.skipContent()
+func (s *xlsxSheet) countValues(count *valueCounter) error {
+	content, err := s.book.openPart(s.part, maxUnpacked)
+	if err != nil {
+		return err
 	}
-	if tags.kind != xmlOpen || tags.name != "mergeCell" {
+	defer func() { _ = content.Close() }()
+	count.hasMerges = false
+	if _, err := io.Copy(count, content); err != nil {
+		return cmp.Or[error](count.checkLimits(), ErrUnreadable)
+	}
+	s.hasMerges = count.hasMerges
+	return nil
+}
+
+func (s *xlsxSheet) scanTag(tags *xmlReader) error {
+	if tags.kind != xmlOpen || tags.name != mergeTag {
 		return nil
 	}
-	first, last, found := strings.Cut(tags.attrText("ref"), ":")
+	first, last, found := strings.Cut(tags.attribute("ref"), ":")
 	if !found {
 		return nil
 	}
-	left, right := columnOf([]byte(first))+1, columnOf([]byte(last))+1
-	return s.scanned.addRange(Range{Top: rowOf(first), Left: left, Bottom: rowOf(last), Right: right})
+	return s.scanned.addRange(Range{Top: rowOf(first), Left: columnOf(first) + 1, Bottom: rowOf(last),
+		Right: columnOf(last) + 1})
 }
 
-// valueCounter is a reader that counts the bytes and tags of the sheet XML that passes through it, and estimates its
-// non-empty cells. It returns ErrTooLarge once a limit is exceeded.
+const mergeTag = "mergeCell"
+
+// valueCounter counts the bytes and tags of the sheet XML that is written to it, and estimates its non-empty cells.
 type valueCounter struct {
-	src                 io.Reader
 	values, bytes, tags int
 	allowed             expansion
+
+	hasMerges bool   // the name mergeTag has occurred
+	window    []byte // the latest write, after as much of the one before as could begin that name
 }
 
-func (c *valueCounter) isOverExpanded() bool {
-	return c.bytes > c.allowed.sheetBytes || c.tags > c.allowed.sheetTags
+// Write returns an error once a limit is exceeded.
+func (c *valueCounter) Write(p []byte) (int, error) {
+	c.values += bytes.Count(p, []byte("v></")) + bytes.Count(p, []byte("is></"))
+	c.tags += bytes.Count(p, []byte("<"))
+	c.bytes += len(p)
+	tail := c.window[max(0, len(c.window)-len(mergeTag)):]
+	c.window = append(append(c.window[:0], tail...), p...)
+	c.hasMerges = c.hasMerges || bytes.Contains(c.window, []byte(mergeTag))
+	return len(p), c.checkLimits()
 }
 
-func (c *valueCounter) over(src io.Reader) io.Reader {
-	c.src = src
-	return c
-}
-
-func (c *valueCounter) Read(p []byte) (int, error) {
-	if c.values > Large.Cells || c.bytes > maxUnpackedInAll || c.isOverExpanded() {
-		return 0, ErrTooLarge
+func (c *valueCounter) checkLimits() error {
+	switch {
+	case c.values > Large.Cells:
+		return tooManyCells(Large.Cells)
+	case c.bytes > maxUnpackedInAll:
+		return tooLarge("表格太大：解压后全部工作表最多 %d MB，请删除用不到的工作表", maxUnpackedInAll>>20)
+	case c.bytes > c.allowed.sheetBytes || c.tags > c.allowed.sheetTags:
+		return errExpansion
 	}
-	n, err := c.src.Read(p)
-	c.values += bytes.Count(p[:n], []byte("v></")) + bytes.Count(p[:n], []byte("is></"))
-	c.tags += bytes.Count(p[:n], tagBegin)
-	c.bytes += n
-	return n, err
+	return nil
 }

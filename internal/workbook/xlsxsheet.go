@@ -1,17 +1,19 @@
 package workbook
 
 import (
+	"cmp"
 	"context"
 	"strings"
 )
 
 // An xlsxSheet is one part of an xlsx that holds a sheet.
 type xlsxSheet struct {
-	book    *xlsx
-	part    string
-	merges  mergedRanges
-	scanned mergedRanges // all the sheet's merged ranges, collected before any row is read
-	number  int          // the number of the current row
+	book      *xlsx
+	part      string
+	merges    mergedRanges
+	scanned   mergedRanges // all the sheet's merged ranges, collected before any row is read
+	hasMerges bool         // false if the sheet certainly has no merged ranges
+	number    int          // the number of the current row
 
 	// column and the fields below it describe the spreadsheet cell that is being read.
 	column  int // from 0
@@ -51,7 +53,7 @@ func (s *xlsxSheet) readRows(ctx context.Context, take func(Row) error) error {
 
 func (s *xlsxSheet) beginRow(tags *xmlReader) error {
 	before := s.number
-	if s.number++; len(tags.attribute("r")) > 0 {
+	if s.number++; tags.attribute("r") != "" {
 		s.number = parseCount(tags.attribute("r"))
 	}
 	if s.column = -1; s.number <= before {
@@ -77,13 +79,13 @@ func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
 	case tags.kind == xmlOpen:
 		before := s.column
 		s.column++
-		if ref := tags.attribute("r"); len(ref) > 0 {
+		if ref := tags.attribute("r"); ref != "" {
 			s.column = columnOf(ref)
 		}
 		if s.column <= before {
 			return ErrUnreadable
 		}
-		s.style, s.kind = parseCount(tags.attribute("s")), cellKind(tags.attribute("t"))
+		s.style, s.kind = parseCount(tags.attribute("s")), cmp.Or(tags.attribute("t"), "n")
 		s.value, s.formula = s.value[:0], false
 	case s.column >= maxColumns:
 		s.text.endText()
@@ -104,19 +106,6 @@ func (s *xlsxSheet) visitTag(tags *xmlReader, cells *[]Cell) error {
 		*cells = append(*cells, cell)
 	}
 	return nil
-}
-
-// cellKind returns a cell's type attribute as a string, "n" by default, without allocating for the common types.
-func cellKind(raw []byte) string {
-	switch string(raw) {
-	case "", "n":
-		return "n"
-	case "s":
-		return "s"
-	case "str":
-		return "str"
-	}
-	return string(raw)
 }
 
 func (s *xlsxSheet) newCell() (Cell, error) {
@@ -157,7 +146,7 @@ func (s *xlsxSheet) sharedText(format numberFormat) (Cell, error) {
 	if len(s.value) == 0 {
 		return Cell{}, nil
 	}
-	index := parseCount(s.value)
+	index := parseCount(string(s.value))
 	if index >= len(s.book.texts) || index == 0 && string(s.value) != "0" {
 		return Cell{}, ErrUnreadable
 	}
@@ -165,7 +154,7 @@ func (s *xlsxSheet) sharedText(format numberFormat) (Cell, error) {
 }
 
 // columnOf returns the column index (from 0) of a cell reference such as AB12, or -1 if it has no letters.
-func columnOf(ref []byte) int {
+func columnOf(ref string) int {
 	n := 0
 	for _, c := range ref {
 		if c < 'A' || c > 'Z' || n > 1<<20 {
@@ -178,5 +167,5 @@ func columnOf(ref []byte) int {
 
 // rowOf returns the row number of a cell reference such as AB12.
 func rowOf(ref string) int {
-	return parseCount([]byte(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ")))
+	return parseCount(strings.TrimLeft(ref, "ABCDEFGHIJKLMNOPQRSTUVWXYZ"))
 }

@@ -28,25 +28,25 @@ func openXML(file *textFile) ([]table, error) {
 	for tags.nextToken() {
 		switch {
 		case tags.kind == xmlOpen && tags.name == "Style":
-			style = tags.attrText("ID")
+			style = tags.attribute("ID")
 		case tags.kind == xmlOpen && tags.name == "NumberFormat":
-			code := tags.attrText("Format")
+			code := tags.attribute("Format")
 			if named, ok := namedFormats[code]; ok {
 				code = named
 			}
 			format := formatOf(0, code)
 			format.struck = formats[style].struck
 			formats[style] = format
-		case tags.kind == xmlOpen && tags.name == "Font" && string(tags.attribute("StrikeThrough")) == "1":
+		case tags.kind == xmlOpen && tags.name == "Font" && tags.attribute("StrikeThrough") == "1":
 			format := formats[style]
 			format.struck = true
 			formats[style] = format
 		case tags.kind == xmlOpen && tags.name == "Worksheet":
 			s := &xmlSheet{file: file, formats: formats, index: len(tables)}
-			tables = append(tables, table{name: sheetTitle(tags.attrText("Name")), rows: s.readRows})
+			tables = append(tables, table{name: sheetTitle(tags.attribute("Name")), rows: s.readRows})
 			hidden = append(hidden, false)
 		case tags.kind == xmlText && bytes.HasSuffix(tags.open, []byte("/WorksheetOptions/Visible")) && len(hidden) > 0:
-			hidden[len(hidden)-1] = bytes.HasSuffix(tags.raw, []byte("Hidden"))
+			hidden[len(hidden)-1] = bytes.HasSuffix(tags.text, []byte("Hidden"))
 		}
 	}
 	if tags.err != nil {
@@ -58,7 +58,7 @@ func openXML(file *textFile) ([]table, error) {
 			visible = append(visible, t)
 		}
 	}
-	if int64(len(visible))*file.size > maxXMLWork {
+	if len(visible)*len(file.data) > maxXMLWork {
 		return nil, ErrTooLarge
 	}
 	return visible, nil
@@ -124,7 +124,7 @@ func (r *xmlRow) visitTag(tags *xmlReader) error {
 	case tags.kind == xmlText:
 		if r.inData {
 			r.text = tags.addText(r.text)
-			r.runs |= runIn(r.inStrike, tags.raw)
+			r.runs |= runIn(r.inStrike, tags.text)
 		}
 	case tags.name == "S":
 		r.inStrike = opens
@@ -132,7 +132,7 @@ func (r *xmlRow) visitTag(tags *xmlReader) error {
 		r.inComment = opens
 	case tags.name == "Data" && !r.inComment:
 		if r.inData = opens; opens {
-			r.kind = tags.attrText("Type")
+			r.kind = tags.attribute("Type")
 		}
 	case tags.name == "Row" && opens:
 		before := r.number
@@ -149,7 +149,7 @@ func (r *xmlRow) visitTag(tags *xmlReader) error {
 		}
 		across, down := parseCount(tags.attribute("MergeAcross")), parseCount(tags.attribute("MergeDown"))
 		r.next = r.column + 1 + across
-		r.style, r.kind, r.text, r.runs = tags.attrText("StyleID"), "", r.text[:0], 0
+		r.style, r.kind, r.text, r.runs = tags.attribute("StyleID"), "", r.text[:0], 0
 		if across+down > 0 {
 			return r.merges.addRange(Range{Top: r.number, Left: r.column + 1, Bottom: r.number + down, Right: r.next})
 		}

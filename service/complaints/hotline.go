@@ -28,7 +28,8 @@ import (
 
 // Errors that reject a whole import file from the 12345 hotline.
 var (
-	ErrNoTickets      = fault.New(fault.Invalid, "tickets_no_header", "没有找到表头：第一行应有“工单编号”和“诉求内容”")
+	ErrNoTickets = fault.New(fault.Invalid, "tickets_no_header",
+		"没有找到表头：第一行应有“工单编号”和“诉求内容”"+workbook.AdviceForNoHeader)
 	ErrTooManyTickets = fault.New(fault.TooLarge, "tickets_too_many", "一个文件最多 5000 行，请分成几个文件")
 )
 

@@ -26,7 +26,8 @@ import (
 
 // Errors that reject a whole project ledger file.
 var (
-	ErrNoLedger   = fault.New(fault.Invalid, "ledger_no_header", "没有找到表头：应有“小区”一列，以及“年度”或“项目编号”")
+	ErrNoLedger = fault.New(fault.Invalid, "ledger_no_header",
+		"没有找到表头：应有“小区”一列，以及“年度”或“项目编号”"+workbook.AdviceForNoHeader)
 	ErrLedgerLong = fault.New(fault.TooLarge, "ledger_too_long", "台账太长：一次最多 2000 个项目，请按批次分开")
 )
 

@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/document"
@@ -20,7 +21,8 @@ import (
 
 // Errors for the import of a questionnaire from a workbook.
 var (
-	ErrNoHeader  = fault.New(fault.Invalid, "questionnaire_no_header", "没有找到表头：请保留一行列名，至少有“题型”和“题目”")
+	ErrNoHeader = fault.New(fault.Invalid, "questionnaire_no_header",
+		"没有找到表头：请保留一行列名，至少有“题型”和“题目”"+workbook.AdviceForNoHeader)
 	ErrBadSheet  = fault.New(fault.Invalid, "questionnaire_has_errors", "问卷表格有误，没有导入；请按列出的位置修改")
 	errReadBreak = errors.New("the rest of the sheet is not needed")
 )

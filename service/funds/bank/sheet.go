@@ -18,7 +18,8 @@ import (
 
 // Errors that reject a whole bank statement file.
 var (
-	ErrNoBankHeader     = fault.New(fault.Invalid, "bank_list_no_header", "没有找到表头：应有“交易日期”和“收入金额”（或“贷方发生额”“金额”）等列名")
+	ErrNoBankHeader = fault.New(fault.Invalid, "bank_list_no_header",
+		"没有找到表头：应有“交易日期”和“收入金额”（或“贷方发生额”“金额”）等列名"+workbook.AdviceForNoHeader)
 	ErrTooManyMovements = fault.New(fault.TooLarge, "bank_list_too_many", "一个文件最多 5000 行，请按日期分成几个文件")
 	ErrBankUnreadable   = fault.New(fault.Invalid, "bank_list_unreadable",
 		"文件无法读取：请用 Excel 或 WPS 打开，另存为 .xlsx 格式（不加密码）后再上传")

@@ -28,7 +28,8 @@ var (
 	errTooManyHomes = fault.New(fault.TooLarge, ErrTooLarge.Code, "名册太长：一个文件最多 20 万户，请按小区分成几个文件")
 
 	// ErrNoHeader is returned when no sheet has column headings that are recognised as those of a list of homes.
-	ErrNoHeader = fault.New(fault.Invalid, "roster_no_header", "没有找到表头：请在表格上方保留一行列名，如楼栋、单元、房号、专有部分面积、产权人、证件号码")
+	ErrNoHeader = fault.New(fault.Invalid, "roster_no_header",
+		"没有找到表头：请在表格上方保留一行列名，如楼栋、单元、房号、专有部分面积、产权人、证件号码"+workbook.AdviceForNoHeader)
 
 	// ErrEstateUnknown is returned when the estate of some homes in the list cannot be determined.
 	ErrEstateUnknown = fault.New(fault.Invalid, string(EstateUnknown), EstateUnknown.Message())
