@@ -116,7 +116,7 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 // allocate a new compressor, of about a megabyte, for each page.
 func (j *joinedPDF) compressPage(object []byte) ([]byte, error) {
 	head := plainStream.FindSubmatch(object)
-	if head == nil || toUnicode.Match(object) || !bytes.Contains(object, []byte("BT\n")) {
+	if head == nil || !bytes.Contains(object, []byte("BT\n")) {
 		return object, nil
 	}
 	content := object[len(head[0]):][:atoi(head[2])]

@@ -238,12 +238,12 @@ func (s *sheet) writeFile(w io.Writer) error {
 		s.keepError(s.pdf.SetPage(page))
 		s.drawFooter(page)
 	}
-	var file bytes.Buffer
+	var file bytes.Buffer // gopdf ignores the errors of some of its writes
 	if s.err == nil {
 		_, s.err = s.pdf.WriteTo(&file)
 	}
 	if s.err == nil {
-		_, s.err = w.Write(mendTextLayer(file.Bytes()))
+		_, s.err = file.WriteTo(w)
 	}
 	if s.err != nil {
 		return fmt.Errorf("write sheet: %w", s.err)

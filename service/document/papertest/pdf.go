@@ -22,7 +22,7 @@ var (
 	pageObject = regexp.MustCompile(`/Type /Page\n`)
 	flate      = regexp.MustCompile(`(?s)/Filter/FlateDecode/Length \d+\n>>\nstream\n(.*?)\nendstream`)
 	mapping    = regexp.MustCompile(`<([0-9A-F]{4})><[0-9A-F]{4}><([0-9A-F]+)>`)
-	shown      = regexp.MustCompile(`BT\n(\S+) (\S+) TD\n/F1 (\S+) Tf (\S+) Tc\n[^\[]*\[<([0-9A-F]*)>\] TJ`)
+	shown      = regexp.MustCompile(`BT\n(\S+) (\S+) TD\n/F1 (\S+) Tf (\S+) Tc 0 Ts\n[^\[]*\[<([0-9A-F]*)>\] TJ`)
 )
 
 // Pages parses a generated PDF and returns the texts of each page, in order.
