@@ -53,10 +53,6 @@ func serveManual(engine *gin.Engine) {
 			c.Redirect(http.StatusFound, "/manual/zh/README.md")
 			return
 		}
-		if present, moved := docs.Moved[name]; moved {
-			c.Redirect(http.StatusFound, "/manual/"+present)
-			return
-		}
 		if name == "sections.json" {
 			serveSections(c)
 			return

@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"github.com/gin-gonic/gin"
-
-	"gongdi/docs"
 )
 
 func requestManual(t *testing.T, address string) *httptest.ResponseRecorder {
@@ -20,16 +18,6 @@ func requestManual(t *testing.T, address string) *httptest.ResponseRecorder {
 	response := httptest.NewRecorder()
 	engine.ServeHTTP(response, httptest.NewRequestWithContext(t.Context(), http.MethodGet, address, nil))
 	return response
-}
-
-func TestReleasedAddressesOfTheManualLeadToTheirPages(t *testing.T) {
-	t.Parallel()
-	for released, present := range docs.Moved {
-		location := requestManual(t, "/manual/"+released).Header().Get("Location")
-		if location != "/manual/"+present || requestManual(t, location).Code != http.StatusOK {
-			t.Errorf("%s leads to %q, which is not its page", released, location)
-		}
-	}
 }
 
 func TestEveryPageOfTheDocsIsServed(t *testing.T) {
