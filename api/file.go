@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"context"
 	"io"
-	"log/slog"
 	"net/http"
 	"regexp"
+	"strconv"
 	"strings"
 	"time"
 
@@ -50,14 +50,15 @@ type Sized struct {
 // Show responds with one of a record's stored files, as a thumbnail if the request asks for one.
 func (z Sized) Show(ctx context.Context, f *files.Service, about model.About, id string) (*File, error) {
 	if z.Size != "" {
-		return ShowFile(f.Thumbnail(ctx, about, id))
+		row, thumbnail, err := f.Thumbnail(ctx, about, id)
+		return ShowFile(row, bytes.NewReader(thumbnail), err)
 	}
 	return ShowFile(f.Content(ctx, about, id))
 }
 
 // ShowFile responds with a stored file, or with the error of reading it. A resident's upload is always sent as an
 // attachment, so that no browser opens it as a page of the console.
-func ShowFile(f *model.File, content []byte, err error) (*File, error) {
+func ShowFile(f *model.File, content io.ReadSeeker, err error) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
@@ -82,23 +83,52 @@ func AsksForOneRange(r *http.Request) bool { return singleRange.MatchString(r.He
 // sendRange sends the single byte range that the request asks for, or else everything. Safari plays a recording only in
 // ranges. The content must be the same at each request, so do not use it for a document that is generated anew each
 // time.
-func sendRange(content []byte) func(huma.Context) {
+func sendRange(content io.ReadSeeker) func(huma.Context) {
 	return func(hc huma.Context) {
-		c := humagin.Unwrap(hc)
-		if AsksForOneRange(c.Request) {
-			http.ServeContent(c.Writer, c.Request, "", time.Time{}, bytes.NewReader(content))
+		request := humagin.Unwrap(hc).Request
+		if !AsksForOneRange(request) {
+			sendWhole(content)(hc)
 			return
 		}
-		sendWhole(content)(hc)
+		sendDownload(hc, func(w *downloadWriter) error {
+			watched := &watchedReader{ReadSeeker: content}
+			http.ServeContent(w, request, "", time.Time{}, watched)
+			return watched.err
+		})
 	}
 }
 
-func sendWhole(content []byte) func(huma.Context) {
+// watchedReader records the error of a failed read, which http.ServeContent does not report.
+type watchedReader struct {
+	io.ReadSeeker
+	err error
+}
+
+func (r *watchedReader) Read(p []byte) (int, error) {
+	n, err := r.ReadSeeker.Read(p)
+	if err != nil && err != io.EOF { //nolint:errorlint // a wrapped EOF is a failure of the storage
+		r.err = err
+	}
+	return n, err
+}
+
+// sendWhole sends all of content, with its length. It does not announce Accept-Ranges: a PDF viewer would then fetch
+// pages as they are read, after the file's link has expired.
+func sendWhole(content io.ReadSeeker) func(huma.Context) {
 	return func(hc huma.Context) {
-		hc.SetStatus(hc.Operation().DefaultStatus)
-		if _, err := hc.BodyWriter().Write(content); err != nil {
-			slog.DebugContext(hc.Context(), "the client did not take a whole file", "error", err)
-		}
+		sendDownload(hc, func(w *downloadWriter) error {
+			size, err := content.Seek(0, io.SeekEnd)
+			if err != nil {
+				return err
+			}
+			if _, err := content.Seek(0, io.SeekStart); err != nil {
+				return err
+			}
+			w.Header().Set("Content-Length", strconv.FormatInt(size, 10))
+			w.WriteHeader(hc.Operation().DefaultStatus)
+			_, err = io.Copy(w, content)
+			return err
+		})
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 	"reflect"
+	"strings"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -133,13 +134,14 @@ func NewDownload(mediaType, name string, write func(w io.Writer) error) (*File, 
 		return nil, err
 	}
 	return &File{
-		ContentType: mediaType, ContentDisposition: `attachment; filename="` + name + `"`, Body: sendWhole(content.Bytes()),
+		ContentType: mediaType, ContentDisposition: `attachment; filename="` + name + `"`,
+		Body: sendWhole(bytes.NewReader(content.Bytes())),
 	}, nil
 }
 
 // PlainText responds with a text.
 func PlainText(text string) *File {
-	return &File{ContentType: "text/plain; charset=utf-8", Body: sendWhole([]byte(text))}
+	return &File{ContentType: "text/plain; charset=utf-8", Body: sendWhole(strings.NewReader(text))}
 }
 
 // File is a response that carries a picture or document.

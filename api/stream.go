@@ -11,6 +11,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 	"github.com/danielgtaylor/huma/v2/adapters/humagin"
+	"github.com/klauspost/compress/gzhttp"
 )
 
 // Stream is a file download that is sent while its content is being generated or read.
@@ -43,42 +44,71 @@ func newStream(headers map[string]string, write func(w io.Writer) error) *Stream
 			hc.SetHeader(name, value)
 		}
 		hc.SetHeader("X-Accel-Buffering", "no") // nginx passes each part on at once
-		w := humagin.Unwrap(hc).Writer
-		out := flushingWriter{to: w}
-		if server, found := hc.Context().Value(http.ServerContextKey).(*http.Server); found {
-			out.patience = server.WriteTimeout
-		}
-		if err := write(out); err != nil {
-			cut := http.NewResponseController(w).SetWriteDeadline(time.Unix(1, 0))
-			slog.ErrorContext(hc.Context(), "a document was not sent to its end", "route", hc.Operation().Path,
-				"error", err, "cut", cut)
-		}
+		sendDownload(hc, func(w *downloadWriter) error {
+			w.flushes = true
+			return write(w)
+		})
 	}}
 }
 
-// flushingWriter flushes every write, and extends the write deadline so that a long download is not cut off while it
-// makes progress.
-type flushingWriter struct {
-	to interface {
-		http.ResponseWriter
-		http.Flusher
+// sendDownload sends a response body through the function write. If that fails before the first byte, the client gets
+// an error response. If it fails later, the connection is cut, so that no client takes a partial file for a whole one.
+func sendDownload(hc huma.Context, write func(w *downloadWriter) error) {
+	ctx := hc.Context()
+	c := humagin.Unwrap(hc)
+	// Compression would remove the Content-Length, and takes a megabyte of memory for each download.
+	c.Header(gzhttp.HeaderNoCompression, "1")
+	w := &downloadWriter{ResponseWriter: c.Writer, connection: http.NewResponseController(c.Writer)}
+	if server, found := ctx.Value(http.ServerContextKey).(*http.Server); found {
+		w.patience = server.WriteTimeout
 	}
-	patience time.Duration // the write timeout for each chunk; 0 for no limit
+	err := write(w)
+	if err == nil {
+		return
+	}
+	if !c.Writer.Written() {
+		for _, name := range []string{"Content-Type", "Content-Length", "Content-Range", "Content-Disposition"} {
+			c.Writer.Header().Del(name)
+		}
+		writeProblem(c, problemOf(ctx, err))
+		return
+	}
+	level := slog.LevelError
+	if w.isAbandoned || ctx.Err() != nil {
+		level = slog.LevelDebug
+	}
+	cut := w.connection.SetWriteDeadline(time.Unix(1, 0))
+	slog.Log(ctx, level, "a document was not sent to its end", "route", hc.Operation().Path, "error", err, "cut", cut)
 }
 
-func (f flushingWriter) Write(b []byte) (sent int, _ error) {
-	defer f.to.Flush()
-	for piece := range slices.Chunk(b, 1<<20) {
-		if f.patience > 0 {
-			if err := http.NewResponseController(f.to).SetWriteDeadline(time.Now().Add(f.patience)); err != nil {
+// downloadStep is the most bytes that a client must accept within one write timeout.
+const downloadStep = 64 << 10
+
+// downloadWriter extends the write deadline, so that a long download is not cut off while it makes progress.
+type downloadWriter struct {
+	http.ResponseWriter
+	connection  *http.ResponseController
+	patience    time.Duration // the write timeout for each step; 0 for no limit
+	flushes     bool          // each write is sent at once
+	isAbandoned bool          // the client has hung up or stopped reading
+}
+
+func (w *downloadWriter) Write(b []byte) (sent int, err error) {
+	for step := range slices.Chunk(b, downloadStep) {
+		if w.patience > 0 {
+			if err := w.connection.SetWriteDeadline(time.Now().Add(w.patience)); err != nil {
 				slog.Warn("extend the deadline of a download", "error", err)
 			}
 		}
-		n, err := f.to.Write(piece)
+		n, err := w.ResponseWriter.Write(step)
 		sent += n
 		if err != nil {
+			w.isAbandoned = true
 			return sent, err
 		}
 	}
-	return sent, nil
+	if w.flushes {
+		err = w.connection.Flush()
+	}
+	return sent, err
 }

@@ -1,6 +1,7 @@
 package resident
 
 import (
+	"bytes"
 	"context"
 
 	"gongdi/api"
@@ -16,7 +17,7 @@ func registerSamples(a *api.API) {
 		api.Handle(a, getRoute("/phone-check/"+name, "文件", "a sample for the self-check"),
 			func(context.Context, *struct{}) (*api.File, error) {
 				content, err := read()
-				return api.ShowFile(&model.File{ID: "sample", MediaType: mediaType}, content, err)
+				return api.ShowFile(&model.File{ID: "sample", MediaType: mediaType}, bytes.NewReader(content), err)
 			})
 	}
 	serve("picture", "image/jpeg", phonecheck.SamplePicture)

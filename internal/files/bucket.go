@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -169,6 +170,36 @@ func (b *bucket) Get(ctx context.Context, id string) ([]byte, error) {
 		return nil, b.translateError("read", id, err)
 	}
 	return content, nil
+}
+
+func (b *bucket) GetRange(ctx context.Context, id string, buffer []byte, offset int64) (int64, error) {
+	ctx, cancel := context.WithTimeout(ctx, bucketPatience)
+	defer cancel()
+	var options minio.GetObjectOptions
+	if err := options.SetRange(offset, offset+int64(len(buffer))-1); err != nil {
+		return 0, fmt.Errorf("read file %s: %w", id, err)
+	}
+	name := path.Join(b.prefix, PathOf(id))
+	body, info, header, err := minio.Core{Client: b.client}.GetObject(ctx, b.name, name, options)
+	if minio.ToErrorResponse(err).StatusCode == http.StatusRequestedRangeNotSatisfiable {
+		return 0, nil
+	}
+	if err != nil {
+		return 0, b.translateError("read", id, err)
+	}
+	size := info.Size
+	if _, total, isRange := strings.Cut(header.Get("Content-Range"), "/"); isRange {
+		size, err = strconv.ParseInt(total, 10, 64)
+	} else { // OSS sends the whole object if the range reaches beyond its end.
+		_, err = io.CopyN(io.Discard, body, min(offset, size))
+	}
+	if err == nil && offset < size {
+		_, err = io.ReadFull(body, buffer[:min(int64(len(buffer)), size-offset)])
+	}
+	if err = errors.Join(err, body.Close()); err != nil {
+		return 0, b.translateError("read", id, err)
+	}
+	return size, nil
 }
 
 func (b *bucket) Put(ctx context.Context, id string, content []byte) error {

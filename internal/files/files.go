@@ -9,7 +9,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"slices"
 	"time"
 
@@ -31,6 +30,8 @@ type Service struct {
 	store.Clock
 	// ImageQueue limits how many uploads and thumbnails are processed at once, and thereby the memory used.
 	ImageQueue *capacity.Queue
+
+	unsplit unsplitFiles
 }
 
 const content vault.Field = "file.content"
@@ -239,27 +240,6 @@ func IsPicture(db *gorm.DB, id string) (is bool, err error) {
 	return is, nil
 }
 
-// Content returns the row and the decrypted content of a file that is attached to the given record. The caller must
-// already have checked that the user may see that record.
-func (s *Service) Content(ctx context.Context, about model.About, id string) (*model.File, []byte, error) {
-	f, err := s.fileOf(ctx, about, id)
-	if err != nil {
-		return nil, nil, err
-	}
-	kept, err := s.readContent(ctx, id)
-	return f, kept, err
-}
-
-// ReadOwn returns the row and the decrypted content of a file that the caller uploaded.
-func (s *Service) ReadOwn(ctx context.Context, caller model.Caller, id string) (*model.File, []byte, error) {
-	f, err := s.findFile(ctx, id, ownFile, id, caller.Kind, caller.ID)
-	if err != nil {
-		return nil, nil, err
-	}
-	kept, err := s.readContent(ctx, id)
-	return f, kept, err
-}
-
 func (s *Service) fileOf(ctx context.Context, about model.About, id string) (*model.File, error) {
 	if about.Type == "" {
 		return nil, fault.ErrNotFound
@@ -276,24 +256,6 @@ func (s *Service) findFile(ctx context.Context, id, query string, args ...any) (
 		return nil, fault.ErrNotFound
 	}
 	return &rows[0], nil
-}
-
-// ErrLost is returned when an upload has a database row but its content is missing, as can happen after a restore.
-var ErrLost = fault.New(fault.NotFound, "file_lost", "这个文件已丢失，请向提供文件的人索取")
-
-func (s *Service) readContent(ctx context.Context, id string) ([]byte, error) {
-	sealed, err := s.Storage.Get(ctx, id)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%w: %w", ErrLost, err)
-	}
-	if err != nil {
-		return nil, err
-	}
-	kept, err := s.Vault.Decrypt(content, string(sealed))
-	if err != nil {
-		return nil, fmt.Errorf("read file %s: %w", id, err)
-	}
-	return []byte(kept), nil
 }
 
 // Find returns the row of a file that is attached to any record. The caller must already have checked that the user may

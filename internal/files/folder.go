@@ -141,5 +141,18 @@ func (f *Folder) Get(_ context.Context, id string) ([]byte, error) {
 	return content, nil
 }
 
+// GetRange implements Storage.
+func (f *Folder) GetRange(_ context.Context, id string, buffer []byte, offset int64) (size int64, err error) {
+	file, err := f.root.Open(PathOf(id))
+	if err != nil {
+		return 0, fmt.Errorf("read file %s: %w", id, err)
+	}
+	defer func() { err = errors.Join(err, file.Close()) }()
+	if _, err := file.ReadAt(buffer, offset); err != nil && !errors.Is(err, io.EOF) {
+		return 0, fmt.Errorf("read file %s: %w", id, err)
+	}
+	return file.Seek(0, io.SeekEnd)
+}
+
 // Remove removes a file, and any partial file that an interrupted write left.
 func (f *Folder) Remove(ctx context.Context, id string) error { return f.RemoveObject(ctx, PathOf(id)) }

@@ -14,6 +14,9 @@ type Storage interface {
 	Objects
 	// Get returns a file's stored, still encrypted bytes. It returns fs.ErrNotExist if the file is missing.
 	Get(ctx context.Context, id string) ([]byte, error)
+	// GetRange is like Get, but reads from offset until the buffer is full or the file ends. It returns the size of
+	// the whole file, which may be reported as 0 if the file ends before offset.
+	GetRange(ctx context.Context, id string, buffer []byte, offset int64) (size int64, err error)
 	// Put stores a file atomically, replacing any file with the same id. The file is durable when Put returns.
 	Put(ctx context.Context, id string, content []byte) error
 	// Remove deletes a file. A missing file is not an error.

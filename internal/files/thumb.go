@@ -40,7 +40,7 @@ func (s *Service) Thumbnail(ctx context.Context, about model.About, id string) (
 	small := *f
 	small.MediaType = typeJPEG
 	if sealed, err := s.Storage.Get(ctx, thumbID(id)); err == nil {
-		if kept, err := s.Vault.Decrypt(content, string(sealed)); err == nil {
+		if kept, err := s.Vault.Decrypt(content, string(sealed)); err == nil && kept != "" {
 			return &small, []byte(kept), nil
 		}
 	} else if !errors.Is(err, fs.ErrNotExist) {
@@ -62,7 +62,7 @@ func (s *Service) drawThumbnail(ctx context.Context, f *model.File) ([]byte, err
 		return nil, err
 	}
 	defer leave()
-	whole, err := s.readContent(ctx, f.ID)
+	whole, err := s.readContent(ctx, f)
 	if err != nil {
 		return nil, err
 	}

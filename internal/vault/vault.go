@@ -117,9 +117,9 @@ func sumParts(h hash.Hash, parts ...string) []byte {
 	return h.Sum(text[:0])
 }
 
-// pieceSize is the number of bytes encrypted in one step. A step cannot be pre-empted, so encrypting a large file in
-// one piece would hold up every request.
-const pieceSize = 256 << 10
+// PieceSize is the number of bytes encrypted in one step. A step cannot be pre-empted, so encrypting a large file in
+// one piece would hold up every request. NewReader finds the pieces of stored files by it, so it must not change.
+const PieceSize = 256 << 10
 
 // encoding is the base64 encoding of ciphertexts. It is strict, so that changing the unused bits of the last character
 // makes decryption fail too.
@@ -133,12 +133,12 @@ func (v *Vault) Encrypt(field Field, plain string) string {
 	}
 	keys := v.keys.Load()
 	gcm := keys.sealing[keys.current]
-	pieces := (len(plain) + pieceSize - 1) / pieceSize
+	pieces := (len(plain) + PieceSize - 1) / PieceSize
 	sealed := make([]byte, 0, len(plain)+len(plain)/2+64)
 	sealed = append(sealed, "1:"+keys.current+":"...)
 	var first []byte // the first piece's nonce, which ties all pieces of one text together
 	for i := range pieces {
-		piece := plain[i*pieceSize : min((i+1)*pieceSize, len(plain))]
+		piece := plain[i*PieceSize : min((i+1)*PieceSize, len(plain))]
 		nonce := make([]byte, gcm.NonceSize(), gcm.NonceSize()+len(piece)+gcm.Overhead())
 		_, _ = rand.Read(nonce) // never fails since Go 1.24
 		if i == 0 {
@@ -176,7 +176,8 @@ func (v *Vault) Decrypt(field Field, sealed string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var first, plain []byte
+	var first []byte
+	plain := make([]byte, 0, encoding.DecodedLen(len(parts[2])))
 	pieces := strings.Split(parts[2], ".")
 	for i, piece := range pieces {
 		b, err := encoding.DecodeString(piece)

@@ -50,7 +50,7 @@ func TestOnlyTheSameFieldAndKeyReveal(t *testing.T) {
 // TestALongTextIsWholeOrTorn moves, leaves out and exchanges its pieces.
 func TestALongTextIsWholeOrTorn(t *testing.T) {
 	v := open(t)
-	long := strings.Repeat("0123456789abcdef", pieceSize/16*2) + "end"
+	long := strings.Repeat("0123456789abcdef", PieceSize/16*2) + "end"
 	sealed := v.Encrypt("file.content", long)
 	if got, err := v.Decrypt("file.content", sealed); got != long || err != nil {
 		t.Fatalf("%d of %d bytes, %v", len(got), len(long), err)

@@ -13,7 +13,7 @@ import (
 )
 
 // Size limits, in bytes, of one part of an exported file and of the whole file. An export is stored in parts, so that
-// only one part is in memory while it is written or sent. The first part is stored as the job's file. Each further
+// only one part is in memory while it is written. The first part is stored as the job's file. Each further
 // part's storage name combines the job's ID, the first part's ID and the part's number.
 const (
 	partSize      = 4 << 20
@@ -78,12 +78,13 @@ func (s *Service) storeInParts(ctx context.Context, row *model.Job, r *Result) (
 }
 
 // sendParts writes to w the file that a background job produced, which is stored in numbered chunks. part is the first
-// chunk, already read; the others are read one at a time.
-func (s *Service) sendParts(ctx context.Context, row *model.Job, part []byte, w io.Writer) error {
+// chunk, already opened; the others are opened one at a time.
+func (s *Service) sendParts(ctx context.Context, row *model.Job, part io.Reader, w io.Writer) error {
 	left := row.FileSize
 	for n := 1; ; n++ {
-		left -= int64(len(part))
-		if _, err := w.Write(part); err != nil || left <= 0 {
+		sent, err := io.Copy(w, part)
+		left -= sent
+		if err != nil || left <= 0 {
 			return err
 		}
 		about := aboutPart(row.ID, row.FileID, n)

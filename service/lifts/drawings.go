@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 
@@ -106,9 +107,14 @@ func (s *Service) AddDrawings(ctx context.Context, from *files.Service, n *model
 		if err != nil {
 			return err
 		}
-		if strings.HasPrefix(f.MediaType, "image/") {
-			text.Pictures = append(text.Pictures, content)
+		if !strings.HasPrefix(f.MediaType, "image/") {
+			continue
 		}
+		picture, err := io.ReadAll(content)
+		if err != nil {
+			return fmt.Errorf("read drawing %s: %w", id, err)
+		}
+		text.Pictures = append(text.Pictures, picture)
 	}
 	return nil
 }

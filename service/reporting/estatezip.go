@@ -132,7 +132,7 @@ func (s *Service) writeArchive(ctx context.Context, caller model.Caller, at *Est
 func (s *Service) addPaper(ctx context.Context, a *archive, p paper) error {
 	method := zip.Deflate
 	if p.upload != nil {
-		_, content, err := s.Files.Content(ctx, model.About{Type: p.upload.AboutType, ID: p.upload.AboutID}, p.upload.ID)
+		content, err := s.Files.ReadAll(ctx, model.About{Type: p.upload.AboutType, ID: p.upload.AboutID}, p.upload.ID)
 		switch {
 		case errors.Is(err, fs.ErrNotExist), errors.Is(err, vault.ErrDamaged), errors.Is(err, fault.ErrNotFound):
 			p.whyNot = "文件已丢失、损坏或刚被删除，请联系系统管理员"

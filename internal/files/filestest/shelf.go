@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -23,7 +24,11 @@ type FakeBucket struct {
 	Domain string
 	// Prefix restricts access to the object keys below it. Requests on the bucket as a whole are then rejected.
 	Prefix string
-	parts  map[string][]byte // the parts of the current multipart upload, by part number
+	// IgnoresRanges answers a request for a range with the whole object, as OSS does if the range exceeds the object.
+	IgnoresRanges bool
+	// Sent counts the bytes of objects that were sent.
+	Sent  atomic.Int64
+	parts map[string][]byte // the parts of the current multipart upload, by part number
 }
 
 // ServeHTTP serves the bucket "uploads" to requests that are signed with the keys "access" and "secret".
@@ -70,11 +75,30 @@ func (s *FakeBucket) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case !there:
 		writeRefusal(w, http.StatusNotFound, "NoSuchKey")
 	default:
-		w.Header().Set("ETag", `"x"`)
-		w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))
-		w.Header().Set("Content-Length", strconv.Itoa(len(held)))
-		_, _ = w.Write(held)
+		s.getObject(w, r, held)
 	}
+}
+
+// getObject sends an object, or the requested range of it.
+func (s *FakeBucket) getObject(w http.ResponseWriter, r *http.Request, object []byte) {
+	w.Header().Set("ETag", `"x"`)
+	w.Header().Set("Last-Modified", time.Unix(0, 0).UTC().Format(http.TimeFormat))
+	status := http.StatusOK
+	var first, last int
+	if _, err := fmt.Sscanf(r.Header.Get("Range"), "bytes=%d-%d", &first, &last); err == nil && !s.IgnoresRanges {
+		if first >= len(object) {
+			writeRefusal(w, http.StatusRequestedRangeNotSatisfiable, "InvalidRange")
+			return
+		}
+		last = min(last, len(object)-1)
+		w.Header().Set("Content-Range", fmt.Sprintf("bytes %d-%d/%d", first, last, len(object)))
+		object = object[first : last+1]
+		status = http.StatusPartialContent
+	}
+	s.Sent.Add(int64(len(object)))
+	w.Header().Set("Content-Length", strconv.Itoa(len(object)))
+	w.WriteHeader(status)
+	_, _ = w.Write(object)
 }
 
 func writeRefusal(w http.ResponseWriter, status int, code string) {

@@ -145,7 +145,7 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 	if len(kept) == 0 { // the file is still being stored, or the server stopped before storing it
 		return Report{}, fault.ErrNotFound
 	}
-	_, content, err := s.Files.Content(ctx, fileOfDryRun(id), kept[0])
+	content, err := s.Files.ReadAll(ctx, fileOfDryRun(id), kept[0])
 	if err != nil {
 		return Report{}, err
 	}

@@ -5,6 +5,7 @@ import (
 	"crypto/hmac"
 	"errors"
 	"fmt"
+	"io"
 	"strconv"
 	"strings"
 	"time"
@@ -38,7 +39,7 @@ func (s *Service) signAddress(file, until string) string {
 
 // Picture returns the picture for the token of a signed moderation URL. It returns a not-found error for an invalid or
 // expired token.
-func (s *Service) Picture(ctx context.Context, token string) (*model.File, []byte, error) {
+func (s *Service) Picture(ctx context.Context, token string) (*model.File, io.ReadSeeker, error) {
 	parts := strings.Split(token, "-")
 	if len(parts) != 3 || !hmac.Equal([]byte(s.signAddress(parts[0], parts[1])), []byte(parts[2])) {
 		return nil, nil, fault.ErrNotFound
@@ -55,7 +56,7 @@ func (s *Service) Picture(ctx context.Context, token string) (*model.File, []byt
 }
 
 // PictureOf returns the picture of a moderation check, for manual review.
-func (s *Service) PictureOf(ctx context.Context, c *model.SafetyCheck) (*model.File, []byte, error) {
+func (s *Service) PictureOf(ctx context.Context, c *model.SafetyCheck) (*model.File, io.ReadSeeker, error) {
 	if c.Kind != model.SafetyPicture {
 		return nil, nil, fault.ErrNotFound
 	}
