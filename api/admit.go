@@ -149,6 +149,7 @@ func (a *API) readBody(r Route) func(huma.Context, func(huma.Context)) {
 		if r.MaxBody > defaultBody {
 			done, err := a.bodies.Reserve(senderOf(hc.Context()), bodySize(c.Request, r.MaxBody))
 			if err != nil {
+				discardSmallBody(c.Request)
 				writeProblem(c, refuseBody(hc.Context(), err))
 				return
 			}
@@ -196,6 +197,15 @@ func senderOf(ctx context.Context) string { return cmp.Or(Caller(ctx).ID, capaci
 func discardBody(r *http.Request, sent io.Reader, most int64) {
 	if r.Header.Get("Expect") == "" { // With an Expect header, the client sends no body until the server asks for it.
 		_, _ = io.CopyN(io.Discard, sent, 2*most) //nolint:errcheck // the answer is the same
+	}
+}
+
+// discardSmallBody is discardBody for a busy server. It reads only a body of the size of a phone's photo or recording,
+// so that the phone gets the refusal and sends it again.
+func discardSmallBody(r *http.Request) {
+	const largest = 2 << 20
+	if r.ContentLength <= largest {
+		discardBody(r, r.Body, largest/2)
 	}
 }
 

@@ -88,7 +88,9 @@ func (c *call) mount() {
 	serve := huma.Middlewares{c.api.authorize(c.route), c.api.readBody(c.route)}.Handler(func(hc huma.Context) {
 		o.serve(huma.WithValue(hc, callInContext{}, c))
 	})
-	c.api.engine.Handle(c.route.Method, ginPath.Replace(c.route.Path), func(gc *gin.Context) {
+	path := ginPath.Replace(c.route.Path)
+	c.api.mounted[routeKey{c.route.Method, path}] = c.route
+	c.api.engine.Handle(c.route.Method, path, func(gc *gin.Context) {
 		serve(humagin.NewContext(o.described, gc))
 	})
 }

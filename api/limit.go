@@ -18,11 +18,17 @@ import (
 	"golang.org/x/time/rate"
 )
 
-// Limiter is a request rate limiter. CountRequest returns how long the caller must wait, or zero if the request is
-// allowed.
+// Limiter is a request rate limiter. Its methods count one request, and return how long the caller must wait, or zero
+// if the request is allowed.
 type Limiter interface {
 	CountRequest(ctx context.Context, key string) time.Duration
+	// CountPublicRead counts separately from CountRequest, and allows publicReadFactor times as many requests.
+	CountPublicRead(ctx context.Context, address string) time.Duration
 }
+
+// publicReadFactor is the rate of public reads from one address, as a multiple of one session's rate. Everybody who
+// scans a poster makes several such reads, and a whole estate may share one address.
+const publicReadFactor = 5
 
 // burst is the burst size as a multiple of the rate per second. It lets an evening peak of residents behind one router
 // through before the steady rate applies.
@@ -89,19 +95,33 @@ const (
 )
 
 // LocalLimits is a Limiter that counts requests in the memory of one process.
-type LocalLimits struct{ callers limiters }
+type LocalLimits struct{ callers, readers limiters }
 
 // NewLocalLimits returns an in-process limiter that allows each caller perSecond requests a second.
 func NewLocalLimits(perSecond int) *LocalLimits {
-	return &LocalLimits{limiters{perSecond: perSecond, burst: perSecond * burst}}
+	reads := perSecond * publicReadFactor
+	return &LocalLimits{
+		callers: limiters{perSecond: perSecond, burst: perSecond * burst},
+		readers: limiters{perSecond: reads, burst: reads * burst},
+	}
 }
 
-// CountRequest counts one request for key and returns how long the caller must wait, or zero if the request is allowed.
+// CountRequest implements Limiter.
 func (l *LocalLimits) CountRequest(_ context.Context, key string) time.Duration {
+	return l.callers.count(key)
+}
+
+// CountPublicRead implements Limiter.
+func (l *LocalLimits) CountPublicRead(_ context.Context, address string) time.Duration {
+	return l.readers.count(address)
+}
+
+// count takes one token for key and returns zero. If there is none, it returns the time until there is.
+func (l *limiters) count(key string) time.Duration {
 	now := time.Now()
-	l.callers.mu.Lock()
-	defer l.callers.mu.Unlock()
-	reservation := l.callers.limiterOf(key, now).ReserveN(now, 1)
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	reservation := l.limiterOf(key, now).ReserveN(now, 1)
 	wait := reservation.DelayFrom(now)
 	if wait > 0 {
 		reservation.CancelAt(now)
@@ -135,7 +155,6 @@ func (b *pacedBody) Read(p []byte) (int, error) {
 // for Redis. After a failure, each process counts locally for redisPause, so that a Redis outage does not stop voting.
 type SharedLimits struct {
 	pool      *redis.Pool
-	perSecond int
 	timeout   time.Duration // the timeout of a Redis request
 	local     *LocalLimits
 	skipUntil atomic.Int64 // the Unix time in nanoseconds until which Redis is skipped after a failure
@@ -153,7 +172,7 @@ var sharedLimitsDown = promauto.NewGauge(prometheus.GaugeOpts{
 // NewSharedLimits returns a limiter that allows each caller perSecond requests a second, counted in the Redis server at
 // address (redis://host:port/db).
 func NewSharedLimits(address string, perSecond int) *SharedLimits {
-	s := &SharedLimits{perSecond: perSecond, timeout: redisTimeout, local: NewLocalLimits(perSecond)}
+	s := &SharedLimits{timeout: redisTimeout, local: NewLocalLimits(perSecond)}
 	dial := func(ctx context.Context) (redis.Conn, error) {
 		return redis.DialURLContext(ctx, address,
 			redis.DialConnectTimeout(s.timeout), redis.DialReadTimeout(s.timeout), redis.DialWriteTimeout(s.timeout))
@@ -165,20 +184,29 @@ func NewSharedLimits(address string, perSecond int) *SharedLimits {
 // Close ends the connections to Redis.
 func (s *SharedLimits) Close() error { return s.pool.Close() }
 
-// CountRequest counts one request for key and returns how long the caller must wait, or zero if the request is allowed.
-// It falls back to local counting if Redis fails.
+// CountRequest implements Limiter.
 func (s *SharedLimits) CountRequest(ctx context.Context, key string) time.Duration {
+	return s.count(ctx, key, &s.local.callers)
+}
+
+// CountPublicRead implements Limiter.
+func (s *SharedLimits) CountPublicRead(ctx context.Context, address string) time.Duration {
+	return s.count(ctx, "public:"+address, &s.local.readers)
+}
+
+// count counts a request in Redis at the rate of local, and in local itself if Redis fails.
+func (s *SharedLimits) count(ctx context.Context, key string, local *limiters) time.Duration {
 	now := time.Now()
 	if now.UnixNano() < s.skipUntil.Load() {
-		return s.local.CountRequest(ctx, key)
+		return local.count(key)
 	}
 	digest := sha256.Sum256([]byte(key))
-	wait, err := s.countInRedis(ctx, "gongdi:limit:"+hex.EncodeToString(digest[:16]))
+	wait, err := s.countInRedis(ctx, "gongdi:limit:"+hex.EncodeToString(digest[:16]), local.perSecond)
 	if err != nil {
 		s.skipUntil.Store(now.Add(redisPause).UnixNano())
 		sharedLimitsDown.Set(1)
 		slog.WarnContext(ctx, "shared limits do not answer: each replica counts for itself", "error", err)
-		return s.local.CountRequest(ctx, key)
+		return local.count(key)
 	}
 	sharedLimitsDown.Set(0)
 	return wait
@@ -196,7 +224,7 @@ if wait > 0 then return math.ceil(wait) end
 redis.call("SET", KEYS[1], string.format("%.0f", due), "PX", math.ceil((due - now) / 1000))
 return 0`)
 
-func (s *SharedLimits) countInRedis(ctx context.Context, key string) (time.Duration, error) {
+func (s *SharedLimits) countInRedis(ctx context.Context, key string, perSecond int) (time.Duration, error) {
 	ctx, cancel := context.WithTimeout(ctx, s.timeout)
 	defer cancel()
 	c, err := s.pool.GetContext(ctx)
@@ -204,7 +232,7 @@ func (s *SharedLimits) countInRedis(ctx context.Context, key string) (time.Durat
 		return 0, err
 	}
 	defer func() { _ = c.Close() }() // Return the connection to the pool.
-	wait, err := redis.Int64(countRequest.DoContext(ctx, c, key, s.perSecond, s.perSecond*burst))
+	wait, err := redis.Int64(countRequest.DoContext(ctx, c, key, perSecond, perSecond*burst))
 	return time.Duration(wait) * time.Microsecond, err
 }
 

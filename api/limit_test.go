@@ -9,11 +9,13 @@ import (
 	"net/http/httptest"
 	"os"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/alicebob/miniredis/v2"
+	"github.com/gin-gonic/gin"
 
 	"gongdi/internal/store"
 )
@@ -160,4 +162,96 @@ func TestAFloodOfRequestsIsRefusedAtOnePace(t *testing.T) {
 			t.Errorf("after a flood a refusal takes %v", took)
 		}
 	})
+}
+
+// limitedAPI has the default limits, and routes that do nothing but wait until release is closed.
+func limitedAPI(t *testing.T, release <-chan struct{}, routes ...Route) (send func(Route) (status int)) {
+	t.Helper()
+	a, err := New(Options{Limits: NewLocalLimits(50)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range routes {
+		a.mounted[routeKey{r.Method, r.Path}] = r
+		a.engine.Handle(r.Method, r.Path, func(*gin.Context) {
+			if r.file || r.stream {
+				<-release
+			}
+		})
+	}
+	return func(r Route) int {
+		answer := httptest.NewRecorder()
+		a.engine.ServeHTTP(answer, httptest.NewRequest(r.Method, r.Path, nil))
+		return answer.Code
+	}
+}
+
+func TestTwoThousandNewcomersInAMinuteShareOneAddress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		read := Route{Method: http.MethodGet, Path: "/api/v1/public/codes/x", Audience: Anyone}
+		logIn := Route{Method: http.MethodPost, Path: "/api/v1/auth/wechat", Audience: Anyone}
+		send := limitedAPI(t, nil, read, logIn)
+		for i := range 2000 {
+			for _, r := range []Route{read, logIn, read, read, read, read} {
+				if status := send(r); status != http.StatusOK {
+					t.Fatalf("newcomer %d gets %d for %s", i, status, r.Path)
+				}
+			}
+			time.Sleep(time.Minute / 2000)
+		}
+		time.Sleep(time.Minute)
+		for _, c := range []struct {
+			route Route
+			most  int
+		}{{read, 1000}, {logIn, 200}} {
+			passed := 0
+			for passed <= c.most && send(c.route) == http.StatusOK {
+				passed++
+			}
+			if passed != c.most {
+				t.Errorf("%d requests at once pass to %s", passed, c.route.Path)
+			}
+		}
+	})
+}
+
+func TestSlowDownloadsLeaveRoomForBallots(t *testing.T) {
+	for _, download := range []Route{{file: true}, {stream: true}} {
+		synctest.Test(t, func(t *testing.T) {
+			download.Method = http.MethodGet
+			download.Path = "/api/v1/file"
+			ballot := Route{Method: http.MethodPut, Path: "/api/v1/ballot"}
+			release := make(chan struct{})
+			defer close(release)
+			send := limitedAPI(t, release, download, ballot)
+			var refused atomic.Int64
+			for range requestsOfOne {
+				go func() {
+					if send(download) == http.StatusServiceUnavailable {
+						refused.Add(1)
+					}
+				}()
+				time.Sleep(time.Second)
+			}
+			if status := send(ballot); status != http.StatusOK || refused.Load() != requestsOfOne-downloadsOfOne {
+				t.Errorf("the ballot gets %d, and %d downloads are refused", status, refused.Load())
+			}
+		})
+	}
+}
+
+func TestReplicasCountPublicReadsApart(t *testing.T) {
+	limits := limitsAt(t, redisAddress(t), 1)
+	limits.timeout = time.Minute // a machine may be busy
+	address := store.NewID()
+	passed := 0
+	for passed < 1000 && limits.CountPublicRead(t.Context(), address) == 0 {
+		passed++
+	}
+	if passed < publicReadFactor*burst || passed == 1000 {
+		t.Errorf("%d public reads pass", passed)
+	}
+	if wait := limits.CountRequest(t.Context(), address); wait != 0 {
+		t.Errorf("a log-in waits %v", wait)
+	}
 }

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"gongdi/internal/fault"
 	"gongdi/internal/vault"
 )
@@ -68,12 +66,12 @@ func (a *API) Links(_ context.Context, in *LinkRequest) (*Body[FileLinks], error
 
 // tokenOf returns the request's session token, from the Authorization header or, on a file route, from the encrypted
 // key in the URL. It returns "" if there is none or the link is invalid or expired.
-func (a *API) tokenOf(r Route, hc huma.Context) string {
-	scheme, token, _ := strings.Cut(hc.Header("Authorization"), " ")
+func (a *API) tokenOf(r Route, request *http.Request) string {
+	scheme, token, _ := strings.Cut(request.Header.Get("Authorization"), " ")
 	if strings.EqualFold(scheme, "Bearer") {
 		return token
 	}
-	key := hc.Query(linkParam)
+	key := request.URL.Query().Get(linkParam)
 	if !r.file || key == "" || a.vault == nil {
 		return ""
 	}
@@ -82,8 +80,7 @@ func (a *API) tokenOf(r Route, hc huma.Context) string {
 	if err != nil || len(parts) != 3 {
 		return ""
 	}
-	address := hc.URL()
-	path, _, _ := strings.Cut(address.RequestURI(), linkParam+"=")
+	path, _, _ := strings.Cut(request.URL.RequestURI(), linkParam+"=")
 	until, err := strconv.ParseInt(parts[0], 10, 64)
 	if err != nil || a.now().Unix() > until || strings.TrimRight(path, "?&") != parts[1] {
 		return ""

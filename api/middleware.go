@@ -129,8 +129,8 @@ func rejectInvalidUTF8(c *gin.Context) {
 func wellFormed(s string) bool { return utf8.ValidString(s) && !strings.ContainsRune(s, 0) }
 
 // limitRequests limits the concurrent requests of each client address and the requests per second of each session. A
-// request with a missing or invalid token is counted against its address. The limits apply only to paths below /api/,
-// and only if the API has a Limiter.
+// request with a missing or invalid token is counted against its address, and public reads have a rate of their own.
+// The limits apply only to paths below /api/, and only if the API has a Limiter.
 func (a *API) limitRequests(c *gin.Context) {
 	address := addressOf(c)
 	ctx := capacity.WithAddress(c.Request.Context(), address)
@@ -142,29 +142,49 @@ func (a *API) limitRequests(c *gin.Context) {
 		c.Next()
 		return
 	}
-	if err := a.serveWithinLimits(c, address); err != nil {
+	route := a.mounted[routeKey{c.Request.Method, c.FullPath()}] // the zero Route for an unknown path
+	if err := a.serveWithinLimits(c, route, address); err != nil {
 		a.refusals.waitTurn(ctx.Done(), address, 1) // The request holds no concurrency slot while it waits.
+		discardSmallBody(c.Request)
 		writeProblem(c, problemOf(ctx, err))
 	}
 }
 
-func (a *API) serveWithinLimits(c *gin.Context, address string) error {
-	done, err := a.underWay.Reserve(address, 1)
+func (a *API) serveWithinLimits(c *gin.Context, route Route, address string) error {
+	done, err := a.budgetOf(route).Reserve(address, 1)
 	if err != nil {
 		return err
 	}
 	defer done()
-	ctx, key := c.Request.Context(), address
-	if _, token, _ := strings.Cut(c.GetHeader("Authorization"), " "); token != "" {
-		if caller, err := a.sessions.CallerOf(ctx, token); err == nil {
-			key = caller.SessionID
-		}
-	}
-	if wait := a.limits.CountRequest(ctx, key); wait > 0 {
+	if wait := a.countRequest(c.Request, route, address); wait > 0 {
 		return ErrTooManyRequests.WithRetryAfter(wait)
 	}
 	c.Next()
 	return nil
+}
+
+// budgetOf returns the budget in which a route's requests take a place while they are in progress.
+func (a *API) budgetOf(route Route) *capacity.Budget {
+	switch {
+	case route.MaxBody > defaultBody:
+		return &a.uploads
+	case route.file, route.stream:
+		return &a.downloads
+	}
+	return &a.underWay
+}
+
+// countRequest counts a request against its rate limit, and returns how long the caller must wait.
+func (a *API) countRequest(r *http.Request, route Route, address string) time.Duration {
+	ctx := r.Context()
+	if token := a.tokenOf(route, r); token != "" {
+		if caller, err := a.sessions.CallerOf(ctx, token); err == nil {
+			return a.limits.CountRequest(ctx, caller.SessionID)
+		}
+	} else if route.Audience == Anyone && route.Method == http.MethodGet {
+		return a.limits.CountPublicRead(ctx, address)
+	}
+	return a.limits.CountRequest(ctx, address)
 }
 
 // writeProblem aborts the request and writes an error response directly, for code that runs outside huma.

@@ -21,7 +21,7 @@ import (
 // context carries a flag, and the log-in service decides.
 func (a *API) admitCaller(r Route, hc huma.Context) (context.Context, model.Caller, error) {
 	ctx := hc.Context()
-	caller, err := a.identifyCaller(ctx, r, a.tokenOf(r, hc))
+	caller, err := a.identifyCaller(ctx, r, a.tokenOf(r, humagin.Unwrap(hc).Request))
 	NoteAccount(ctx, caller.ID)
 	if len(a.staffNetworks) == 0 || !strings.HasPrefix(r.Path, "/api/v1/staff/") ||
 		a.isStaffAddress(humagin.Unwrap(hc).ClientIP()) {

@@ -105,12 +105,11 @@ func TestWhoeverAsksTooOftenIsToldWhenToTryAgain(t *testing.T) {
 	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(2))
 	known := h.Resident("somebody")
 	var refused apitest.Answer
-	for range 20 {
-		if a := h.Get("", "/api/v1/public/privacy"); a.Status != http.StatusOK {
-			refused = a
+	for range 1000 {
+		if refused = h.Get("", "/api/v1/public/privacy"); refused.Status != http.StatusOK {
+			break
 		}
 	}
-	refused.T = t
 	refused.Code(http.StatusTooManyRequests, "rate_limited")
 	if refused.Header.Get("Retry-After") == "" {
 		t.Error("does not say when")

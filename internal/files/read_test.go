@@ -252,3 +252,15 @@ func TestManyReadersOfALargeFileNeedLittleMemory(t *testing.T) {
 		}
 	}
 }
+
+func TestReadingALargeFileAllocatesLittle(t *testing.T) {
+	f := storeRandomFile(t, places(t)["folder"], 20<<20)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	_, err := io.Copy(io.Discard, f.open())
+	check(t, err)
+	runtime.ReadMemStats(&after)
+	if allocated := after.TotalAlloc - before.TotalAlloc; allocated > 2<<20 {
+		t.Errorf("%d KiB", allocated>>10)
+	}
+}
