@@ -179,6 +179,7 @@ test('a document opens inside a tap; a failed download and a blocked window are 
   await p.go('text/paper?plan=' + plan.id)
   await p.tap('打印用的文件')
   await p.sees('文件没有下载下来')
+  await p.page.route('**/agreement.pdf?*', (r) => r.fulfill({ status: 503 }), { times: 1 }) // tried again by itself
   for (const words of ['知道了', '打印用的文件', /^打开$/]) await p.tap(words)
   await p.sees('新窗口没有打开')
   assert.equal(await p.page.evaluate(() => window.openedIn), 'click')

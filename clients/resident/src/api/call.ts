@@ -1,4 +1,5 @@
 // The one caller of the API: typed by its description, logged in silently.
+import { retryWhileBusy, usualPause, type Retry } from '../platform/busy'
 import type { Failure } from '../platform/failure'
 import { isOffline } from '../platform/line'
 import { loginCode } from '../platform/login'
@@ -66,13 +67,23 @@ export function fillPath(path: string, ask: Parts): string {
   return query.length ? url + '?' + query.join('&') : url
 }
 
+// For how many milliseconds a busy server is asked again. Somebody who writes must soon learn that it has not arrived.
+const patience = { read: 90_000, write: 15_000, file: 10 * 60_000 }
+
 /** send logs in where that is needed, and once more when a token has ended. */
-export async function send(verb: Verb, url: string, body?: object, key?: string): Promise<unknown> {
+export async function send(
+  verb: Verb,
+  url: string,
+  body?: object,
+  key?: string,
+  isWanted?: () => boolean,
+): Promise<unknown> {
+  const retry = { patience: verb === 'get' ? patience.read : patience.write, isWanted }
   const open = url.startsWith('/api/v1/public/')
   const ask = async () => {
     const header: Record<string, string> = open ? {} : { Authorization: 'Bearer ' + (await token()) }
     if (key) header['Idempotency-Key'] = key
-    return reachServer(() => request({ method: verb.toUpperCase() as Sent['method'], url, body, header }))
+    return reachServer(() => request({ method: verb.toUpperCase() as Sent['method'], url, body, header }), retry)
   }
   const answer = await ask().then((a) => (a.status === 401 && !open ? (logOutHere(), ask()) : a))
   // A phone code is good once and for minutes: when WeChat does not redeem it, sending it again is no help.
@@ -83,9 +94,10 @@ export async function send(verb: Verb, url: string, body?: object, key?: string)
 
 /** sendFile uploads one picture or recording, to be named in another call. */
 export async function sendFile(path: string, watcher?: Watcher): Promise<Schema['Uploaded']> {
+  const retry = { patience: patience.file, paused: watcher?.paused }
   const ask = async () => {
     const header = { Authorization: 'Bearer ' + (await token()) }
-    return reachServer(() => upload('/api/v1/files', path, header, watcher))
+    return reachServer(() => upload('/api/v1/files', path, header, watcher), retry)
   }
   return judge(await ask().then((a) => (a.status === 401 ? (logOutHere(), ask()) : a))) as Schema['Uploaded']
 }
@@ -99,10 +111,16 @@ async function reach<T>(ask: () => Promise<T>): Promise<T> {
 }
 
 /** reachServer treats what a firewall says in the server's place as no answer, so that a write keeps waiting. */
-async function reachServer(ask: () => Promise<Answer>): Promise<Answer> {
-  const answer = await reach(ask)
-  if (!answer.isOurs) throw new Unanswered(false)
+async function reachServer(ask: () => Promise<Answer>, retry: Retry): Promise<Answer> {
+  const findPause = (answer: Answer) => (isBusy(answer) ? (answer.retryAfter ?? usualPause) : undefined)
+  const answer = await retryWhileBusy(() => reach(ask), findPause, retry)
+  if (!answer.isOurs || isBusy(answer)) throw new Unanswered(false)
   return answer
+}
+
+/** isBusy reports whether the server had no room for a request, and so has neither done nor refused it. */
+function isBusy({ status, body, isOurs }: Answer): boolean {
+  return isOurs && status >= 400 && ['rate_limited', 'busy'].includes((body as Problem).code)
 }
 
 function judge(answer: Answer): unknown {
@@ -125,8 +143,9 @@ function token(): Promise<string> {
 
 async function logIn(): Promise<string> {
   const code = await reach(loginCode)
-  const answer = await reachServer(() =>
-    request({ method: 'POST', url: '/api/v1/auth/wechat', body: { code }, header: {} }),
+  const answer = await reachServer(
+    () => request({ method: 'POST', url: '/api/v1/auth/wechat', body: { code }, header: {} }),
+    { patience: patience.read },
   )
   const { token, first_login } = judge(answer) as Good<Op<'/api/v1/auth/wechat', 'post'>>
   if (first_login) writeStored('newAccountAt', Date.now())

@@ -66,7 +66,7 @@ export function write<V extends Verb, P extends With<V>>(
 export function sendAgain(w: Waiting): Promise<unknown> {
   const already = underWay.get(w.key)
   if (already) return already
-  const sent = send(w.verb, w.url, w.body, w.key)
+  const sent = send(w.verb, w.url, w.body, w.key, () => findWaiting(w.name)?.key === w.key)
     .then(
       (answer) => {
         storeReceipt(answer, w.body)

@@ -1,4 +1,5 @@
 // Saving a file that the server makes, in two steps: WeChat hands a file on only within a tap.
+import { retryDownload } from './busy'
 import { hasOwnHeader } from './request'
 import { transfer } from './transfer'
 // #ifdef MP-WEIXIN
@@ -11,7 +12,8 @@ export function download(address: string): Promise<string | undefined> {
   // #ifdef MP-WEIXIN
   url = ((import.meta.env.VITE_GONGDI_URL as string | undefined) ?? '') + address
   // #endif
-  return transfer<Downloaded>((options) => uni.downloadFile({ url, ...options })).then(
+  const attempt = () => transfer<Downloaded>((options) => uni.downloadFile({ url, ...options }))
+  return retryDownload(attempt, (answer) => answer.statusCode).then(
     (answer) => (isOurFile(answer) ? answer.tempFilePath : undefined), // any answer is a success to WeChat
     () => undefined,
   )

@@ -6,6 +6,7 @@ import { download } from './download'
 // #endif
 import { explainFailure, isCancelled, offerStep, showFailure, type Failure } from './failure'
 // #ifdef H5
+import { retryDownload } from './busy'
 import { OWN_HEADER } from './firewall'
 // #endif
 
@@ -46,13 +47,20 @@ export async function openDocument(url: string): Promise<void> {
 
 // #ifdef H5
 /** isServed reads only the head of the answer, so that no error page is opened as a document. */
-async function isServed(url: string): Promise<boolean> {
+function isServed(url: string): Promise<boolean> {
+  return retryDownload(() => fetchHead(url), (answer) => answer.status).then(
+    (answer) => answer.ok && answer.headers.has(OWN_HEADER),
+    () => false,
+  )
+}
+
+function fetchHead(url: string): Promise<Response> {
   const request = new AbortController()
   const timer = setTimeout(() => request.abort(), 20_000)
-  const served = await fetch(url, { signal: request.signal }).then((answer) => answer.ok && answer.headers.has(OWN_HEADER), () => false)
-  clearTimeout(timer)
-  request.abort()
-  return served
+  return fetch(url, { signal: request.signal }).finally(() => {
+    clearTimeout(timer)
+    request.abort()
+  })
 }
 
 /** offerTab asks for a tap of its own: iOS opens no window once a request has come in between. */

@@ -12,6 +12,7 @@ export interface Answer {
   status: number
   body: unknown
   isOurs: boolean // false for a firewall's page, and for a body that was cut off
+  retryAfter?: number // milliseconds
 }
 
 // In the browser the pages come from the server itself; the mini-program is built for one address.
@@ -26,7 +27,8 @@ export function request(sent: Sent): Promise<Answer> {
       data: sent.body,
       header: sent.header,
       timeout: patience,
-      success: (r) => done(readAnswer(r.statusCode, r.data, hasOwnHeader(r.header))),
+      success: (r) =>
+        done({ ...readAnswer(r.statusCode, r.data, hasOwnHeader(r.header)), retryAfter: readRetryAfter(r.header) }),
       fail,
     }),
   )
@@ -45,6 +47,11 @@ export async function upload(url: string, path: string, header: Record<string, s
 /** hasOwnHeader reports whether our server made the response that has these headers. */
 export function hasOwnHeader(header: object = {}): boolean {
   return Object.keys(header).some((name) => name.toLowerCase() === OWN_HEADER)
+}
+
+function readRetryAfter(header: object = {}): number | undefined {
+  const seconds = Object.entries(header).find(([name]) => name.toLowerCase() === 'retry-after')?.[1]
+  return Number(seconds) > 0 ? Number(seconds) * 1000 : undefined
 }
 
 function readAnswer(status: number, body: unknown, isMarked: boolean): Answer {

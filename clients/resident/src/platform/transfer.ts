@@ -8,6 +8,8 @@ const longestTransfer = 10 * 60_000 // as on the server
 export interface Watcher {
   progressed?: (percent: number) => void
   started?: (abort: () => void) => void
+  /** paused is called when a busy server has refused the transfer, which starts again by itself or on `resume`. */
+  paused?: (resume: () => void) => void
 }
 interface Task {
   abort: () => void

@@ -34,6 +34,10 @@ async function sendNow(p: Picture): Promise<void> {
     const sent = await sendFile(p.path, {
       progressed: (percent) => (p.percent = percent),
       started: (abort) => (p.dropped ? abort() : aborts.set(p, abort)),
+      paused: (resume) => {
+        p.percent = undefined
+        aborts.set(p, resume) // the next try ends as it starts, and makes way for the other pictures
+      },
     })
     p.id = sent.id
   } catch (e) {
