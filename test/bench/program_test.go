@@ -15,6 +15,7 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -31,6 +32,7 @@ type program struct {
 	wechat       *standin.Platform
 	client       *http.Client
 	command      func(args ...string) *exec.Cmd
+	stop         func() // ends the running server
 }
 
 func buildProgram(b *testing.B) string {
@@ -73,11 +75,12 @@ func newProgram(b *testing.B, path, database string, settings ...string) *progra
 func (p *program) serve() int {
 	server := p.command("serve")
 	apitest.Check(p.b, server.Start())
-	p.b.Cleanup(func() {
+	p.stop = sync.OnceFunc(func() {
 		p.client.CloseIdleConnections()
 		apitest.Check(p.b, server.Process.Signal(os.Interrupt))
 		apitest.Check(p.b, server.Wait())
 	})
+	p.b.Cleanup(p.stop)
 	var err error
 	for range 600 {
 		time.Sleep(100 * time.Millisecond)
@@ -87,6 +90,11 @@ func (p *program) serve() int {
 	}
 	apitest.Check(p.b, err)
 	return server.Process.Pid
+}
+
+func (p *program) restart() {
+	p.stop()
+	p.serve()
 }
 
 // startProgram serves a database and logs a new clerk in.
