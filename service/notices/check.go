@@ -16,7 +16,13 @@ import (
 )
 
 // Warning describes a problem in a notice that could keep readers from seeing or understanding it as intended.
-type Warning struct{ Code, Message string }
+type Warning struct {
+	Code, Message string
+
+	// Only DeadlineDiffers sets these: the text's words, and the days of publicity that agree with them, if any do.
+	Quote string
+	Days  int
+}
 
 var (
 	relativeDate = regexp.MustCompile(`[今明后昨]天|[本下]周|今明两[天日]|[今明昨](?:[日早晨晚夜]|[上中下]午)`)
@@ -43,21 +49,21 @@ func refuseBlanks(title, body string) error {
 func CheckText(title, body string) ([]Warning, error) {
 	var out []Warning
 	if text := title + "\n" + body; roster.MaskNumbersIn(text) != text {
-		out = append(out, Warning{"id_number", "文中有完整的身份证号码，请删去。居民的手机和张贴的打印件上会遮住号码，附件和图片里的不会"})
+		out = append(out, Warning{Code: "id_number", Message: "文中有完整的身份证号码，请删去。居民的手机和张贴的打印件上会遮住号码，附件和图片里的不会"})
 	}
 	missing, err := document.MissingWarning("标题或正文", title+body)
 	if err != nil {
 		return nil, err
 	}
 	if missing != "" {
-		out = append(out, Warning{"glyph_missing", missing})
+		out = append(out, Warning{Code: "glyph_missing", Message: missing})
 	}
 	if word := relativeDate.FindString(noDate.ReplaceAllString(title+"\n"+body, " ")); word != "" {
-		out = append(out, Warning{"relative_date", "文中有“" + word + "”，居民在其他日期阅读时会误解，请写明年月日"})
+		out = append(out, Warning{Code: "relative_date", Message: "文中有“" + word + "”，居民在其他日期阅读时会误解，请写明年月日"})
 	}
 	if slices.ContainsFunc(document.ParseText(body), func(b document.Block) bool { return b.WideTable }) {
-		out = append(out, Warning{"table_too_wide",
-			fmt.Sprintf("表格超过 %d 列，将按普通文字显示。请拆分表格，或作为附件上传", document.MaxTableColumns)})
+		out = append(out, Warning{Code: "table_too_wide",
+			Message: fmt.Sprintf("表格超过 %d 列，将按普通文字显示。请拆分表格，或作为附件上传", document.MaxTableColumns)})
 	}
 	return out, nil
 }
@@ -78,7 +84,7 @@ func CheckTime(n *model.Notice, now time.Time) []Warning {
 		return out
 	}
 	return append(out,
-		Warning{"time_past", "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"})
+		Warning{Code: "time_past", Message: "所填时间（" + quantity.InstantWords(*n.HappensFrom) + "起）已经过去，居民的首页不会提醒。请核对年份和日期"})
 }
 
 // longestBody is the maximum length, in characters, of a notice's body as staff enter it.

@@ -28,7 +28,7 @@ var (
 func warnOfOtherTimes(n *model.Notice, today quantity.Date) []Warning {
 	for line := range strings.Lines(n.Title + "\n" + n.Body) {
 		if words := findOtherTime(strings.TrimSpace(line), n, today); words != "" {
-			return []Warning{{"time_differs", fmt.Sprintf("文中写着“%s”，所填的却是“%s”。公告上的大字和居民的提醒以所填的为准，改期请修改开始时间和结束时间",
+			return []Warning{{Code: "time_differs", Message: fmt.Sprintf("文中写着“%s”，所填的却是“%s”。公告上的大字和居民的提醒以所填的为准，改期请修改开始时间和结束时间",
 				words, strings.TrimPrefix(formatHappening(n), "时间："))}}
 		}
 	}

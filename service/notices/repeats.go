@@ -34,16 +34,16 @@ func CheckRepeats(n *model.Notice) (out []Warning) {
 	for count := 1; count < len(lines) && count <= 3; count++ {
 		before, isTitle := strings.CutSuffix(strings.Join(lines[:count], ""), title)
 		if isTitle && title != "" && (before == "" || officeLine.MatchString(before)) {
-			out = append(out, Warning{"repeats_title", "正文开头重复了标题，会显示两次，请删去"})
+			out = append(out, Warning{Code: "repeats_title", Message: "正文开头重复了标题，会显示两次，请删去"})
 			break
 		}
 	}
 	issuer, date := findSignature(lines, n.Issuer)
 	if issuer != "" {
-		out = append(out, Warning{"repeats_issuer", "发布时会写上发布单位，正文里的“" + issuer + "”会重复，请删去"})
+		out = append(out, Warning{Code: "repeats_issuer", Message: "发布时会写上发布单位，正文里的“" + issuer + "”会重复，请删去"})
 	}
 	if date != "" {
-		out = append(out, Warning{"repeats_date", "发布时会写上当天的日期，正文里的“" + date + "”会重复，请删去"})
+		out = append(out, Warning{Code: "repeats_date", Message: "发布时会写上当天的日期，正文里的“" + date + "”会重复，请删去"})
 	}
 	return out
 }

@@ -33,6 +33,8 @@ type Preflight struct {
 	Questions []rollquestion.RollQuestion // The open questions of the roll, which prevent publication too.
 	Unsourced []string                    // In an owners' vote, the ids of the homes whose area has no recorded source.
 
+	TextClose *notices.TextClose // The deadline in the draft's text, if it contradicts ClosesAt.
+
 	// Unverifiable is the number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
 	Unverifiable int64
 }
@@ -150,6 +152,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	}
 	f.Missing = append(f.Missing, missing...)
 	f.Warnings = slices.Concat(s.publishWarnings(m, r, now), ofPapers, ofContests)
+	checkTextClose(m, now, &f)
 	if err := cmp.Or(s.checkEarlierVotes(tx, m, &f), s.checkMatters(tx, m, &f)); err != nil {
 		return f, err
 	}

@@ -3,6 +3,7 @@
 package noticebody
 
 import (
+	"context"
 	"time"
 
 	"gongdi/api"
@@ -46,14 +47,22 @@ type NoticeBody struct {
 
 // NoticeWarning warns the author of a problem in a notice's text or dates, such as a character that cannot be printed.
 type NoticeWarning struct {
-	Code    string `json:"code" doc:"the kind of warning: glyph_missing, relative_date, table_too_wide, id_number, time_past, time_differs, repeats_title, repeats_issuer, repeats_date"`
+	Code    string `json:"code" doc:"the kind of warning: glyph_missing, relative_date, table_too_wide, id_number, time_past, time_differs, deadline_differs, repeats_title, repeats_issuer, repeats_date"`
 	Message string `json:"message"`
+
+	Quote string `json:"quote,omitempty" doc:"for deadline_differs: the words of the text that state the deadline"`
+	Days  int    `json:"publicity_days,omitempty" doc:"for deadline_differs: the publicity_days that would agree with the text, if any would"`
 }
 
 // NoticeWarnings checks a notice's text and dates and returns the warnings for its author.
-func NoticeWarnings(n *model.Notice, now time.Time) ([]NoticeWarning, error) {
+func NoticeWarnings(ctx context.Context, s *notices.Service, n *model.Notice) ([]NoticeWarning, error) {
+	ofPeriod, err := s.CheckPeriod(ctx, n)
+	if err != nil {
+		return nil, err
+	}
 	found, err := notices.CheckText(n.Title+"\n"+n.Reference, n.Body)
-	found = append(found, notices.CheckTime(n, now)...)
+	found = append(found, notices.CheckTime(n, s.Now())...)
+	found = append(found, ofPeriod...)
 	found = append(found, notices.CheckRepeats(n)...)
 	out := make([]NoticeWarning, 0, len(found))
 	for _, w := range found {
@@ -191,14 +200,13 @@ func Suggestion(caller model.Caller) func(notices.SuggestionView) SuggestionBody
 	}
 }
 
-// AnswerWithNotice returns the response for a notice, with its status at the given time and the warnings for its
-// author.
-func AnswerWithNotice(n *model.Notice, now time.Time) (*api.Body[NoticeBody], error) {
-	warnings, err := NoticeWarnings(n, now)
+// AnswerWithNotice returns the response for a notice, with the warnings for its author.
+func AnswerWithNotice(ctx context.Context, s *notices.Service, n *model.Notice) (*api.Body[NoticeBody], error) {
+	warnings, err := NoticeWarnings(ctx, s, n)
 	if err != nil {
 		return nil, err
 	}
-	body := Notice(n, now)
+	body := Notice(n, s.Now())
 	body.Warnings = warnings
 	return api.Answer(body), nil
 }

@@ -165,6 +165,6 @@ func (h *handlers) writeMinutes(ctx context.Context, in *struct {
 		Files []string `json:"file_ids,omitempty" maxItems:"20" doc:"the file ids of pictures for the minutes, which the meeting's audience can see"`
 	}
 }) (*api.Body[noticebody.NoticeBody], error) {
-	return h.answerWithNotice(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID,
+	return h.answerWithNotice(ctx)(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID,
 		notices.Minutes{Text: in.Body.Text, Files: in.Body.Files}))
 }

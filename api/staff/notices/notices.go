@@ -82,7 +82,7 @@ func (h *handlers) writeNotice(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return h.answerWithNotice(h.Notices.Write(ctx, api.Caller(ctx), draft))
+	return h.answerWithNotice(ctx)(h.Notices.Write(ctx, api.Caller(ctx), draft))
 }
 
 // NoticePath is the path parameter that identifies a notice.
@@ -98,7 +98,7 @@ func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return h.answerWithNotice(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
+	return h.answerWithNotice(ctx)(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
 }
 
 func (h *handlers) discardNotice(ctx context.Context, in *NoticePath) (*api.Nothing, error) {
@@ -176,7 +176,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePa
 	if body.Allowed, err = h.Notices.Allowed(ctx, api.Caller(ctx), n); err != nil {
 		return nil, err
 	}
-	if body.Warnings, err = noticebody.NoticeWarnings(n, h.Notices.Now()); err != nil {
+	if body.Warnings, err = noticebody.NoticeWarnings(ctx, h.Notices, n); err != nil {
 		return nil, err
 	}
 	err = h.withHistory(ctx, n, &body)

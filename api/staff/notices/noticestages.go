@@ -25,7 +25,7 @@ func (h *handlers) noticeStages(a *api.API) {
 }
 
 func (h *handlers) reviewNotice(ctx context.Context, in *NoticePath) (*api.Body[noticebody.NoticeBody], error) {
-	return h.answerWithNotice(h.Notices.Review(ctx, api.Caller(ctx), in.ID))
+	return h.answerWithNotice(ctx)(h.Notices.Review(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) publishNotice(ctx context.Context, in *struct {
@@ -38,7 +38,7 @@ func (h *handlers) publishNotice(ctx context.Context, in *struct {
 	if in.Body != nil {
 		at = in.Body.At
 	}
-	return h.answerWithNotice(h.Notices.Publish(ctx, api.Caller(ctx), in.ID, at))
+	return h.answerWithNotice(ctx)(h.Notices.Publish(ctx, api.Caller(ctx), in.ID, at))
 }
 
 func (h *handlers) reviseNotice(ctx context.Context, in *struct {
@@ -56,11 +56,11 @@ func (h *handlers) reviseNotice(ctx context.Context, in *struct {
 	}
 }) (*api.Body[noticebody.NoticeBody], error) {
 	b := in.Body
-	return h.answerWithNotice(h.Notices.Revise(ctx, api.Caller(ctx), in.ID, notices.Revision{
+	return h.answerWithNotice(ctx)(h.Notices.Revise(ctx, api.Caller(ctx), in.ID, notices.Revision{
 		Title: b.Title, Body: b.Body, Reason: b.Reason, Files: b.Files, Reference: b.Reference, From: b.From, Until: b.Until,
 	}))
 }
 
 func (h *handlers) withdrawNotice(ctx context.Context, in *staff.ReasonBody) (*api.Body[noticebody.NoticeBody], error) {
-	return h.answerWithNotice(h.Notices.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+	return h.answerWithNotice(ctx)(h.Notices.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }

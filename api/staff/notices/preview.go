@@ -77,17 +77,18 @@ type textCheckBody struct {
 	Warnings []noticebody.NoticeWarning `json:"warnings"`
 }
 
-func (h *handlers) checkText(_ context.Context, in *struct {
+func (h *handlers) checkText(ctx context.Context, in *struct {
 	Body struct {
 		Title string     `json:"title,omitempty" maxLength:"100"`
 		Body  string     `json:"body,omitempty" maxLength:"20000"`
 		From  *time.Time `json:"from,omitempty"`
 		Until *time.Time `json:"until,omitempty"`
+		Days  int        `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of a publicity period (公示) that would begin today"`
 	}
 }) (*api.Body[textCheckBody], error) {
 	n := &model.Notice{Title: in.Body.Title, Body: notices.TidyBody(in.Body.Body), HappensFrom: in.Body.From,
-		HappensUntil: in.Body.Until}
-	warnings, err := noticebody.NoticeWarnings(n, h.Notices.Now())
+		HappensUntil: in.Body.Until, PublicityDays: in.Body.Days}
+	warnings, err := noticebody.NoticeWarnings(ctx, h.Notices, n)
 	if err != nil {
 		return nil, err
 	}

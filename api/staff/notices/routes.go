@@ -36,10 +36,14 @@ func (h *handlers) onNotice(r api.Route) api.RouteOn[*model.Notice] {
 	})
 }
 
-// answerWithNotice converts a notice to a response, or returns err if it is not nil.
-func (h *handlers) answerWithNotice(n *model.Notice, err error) (*api.Body[noticebody.NoticeBody], error) {
-	if err != nil {
-		return nil, err
+type noticeAnswer = api.Body[noticebody.NoticeBody]
+
+// answerWithNotice returns a function that converts a notice to a response, or returns err if it is not nil.
+func (h *handlers) answerWithNotice(ctx context.Context) func(*model.Notice, error) (*noticeAnswer, error) {
+	return func(n *model.Notice, err error) (*noticeAnswer, error) {
+		if err != nil {
+			return nil, err
+		}
+		return noticebody.AnswerWithNotice(ctx, h.Notices, n)
 	}
-	return noticebody.AnswerWithNotice(n, h.Notices.Now())
 }

@@ -218,7 +218,7 @@ func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *st
 	if err != nil {
 		return nil, err
 	}
-	return noticebody.AnswerWithNotice(notice, h.Notices.Now())
+	return noticebody.AnswerWithNotice(ctx, h.Notices, notice)
 }
 
 func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,

@@ -14,6 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
+	"gongdi/service/notices"
 	"gongdi/service/registry/rollquestion"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
@@ -312,6 +313,8 @@ type preflightBody struct {
 
 	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"the number of homes whose residents only a clerk can verify; omitted for a poll that takes answers from unverified residents"`
 
+	TextClose *notices.TextClose `json:"text_deadline,omitempty" doc:"with the warning deadline_differs: the deadline that the draft's text states"`
+
 	CountUntil time.Time `json:"proposed_count_until" doc:"the count_until that publishing with count_working_days would set"`
 }
 
@@ -335,6 +338,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 		Questions: found.Questions, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
+		TextClose:  found.TextClose,
 		CountUntil: countUntil,
 	}), nil
 }
