@@ -233,7 +233,8 @@ func (s ObjectionStatus) Over() bool {
 
 // ObjectionSteps maps each objection status to the statuses that may follow it.
 var ObjectionSteps = map[ObjectionStatus][]ObjectionStatus{
-	ObjectionSubmitted: {ObjectionAccepted, ObjectionWithdrawn},
+	ObjectionSubmitted: {ObjectionAccepted, ObjectionNegotiating, ObjectionMediating, ObjectionSettled,
+		ObjectionUnsettled, ObjectionWithdrawn},
 	ObjectionAccepted: {ObjectionNegotiating, ObjectionMediating, ObjectionSettled, ObjectionUnsettled,
 		ObjectionWithdrawn},
 	ObjectionNegotiating: {ObjectionMediating, ObjectionSettled, ObjectionUnsettled, ObjectionWithdrawn},

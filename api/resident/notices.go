@@ -2,12 +2,14 @@ package resident
 
 import (
 	"context"
+	"errors"
 	"net/http"
 	"slices"
 
 	"gongdi/api"
 	"gongdi/api/body/casebody"
 	"gongdi/api/body/noticebody"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -73,6 +75,8 @@ type shownNotice struct {
 	Objections  []noticebody.ObjectionBody  `json:"my_objections"`
 	Suggestions []noticebody.SuggestionBody `json:"suggestions" doc:"the caller's own suggestions, and other residents' suggestions that are answered and have passed moderation"`
 
+	MayObject bool `json:"may_object" doc:"true if the publicity period (公示) is running and the caller owns a home that the notice reaches; other readers can make a suggestion"`
+
 	ResultOf string `json:"result_of,omitempty" doc:"the id of the vote that has this notice as its result_notice"`
 
 	Lift *publicisedLift `json:"lift,omitempty" doc:"details of the lift plan, if the notice is the publicity (公示) of a version of that plan"`
@@ -98,6 +102,9 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		return nil, err
 	}
 	if body.Households, err = h.Notices.ReadersCount(ctx, n); err != nil {
+		return nil, err
+	}
+	if body.MayObject, err = h.Notices.MayObject(ctx, caller, n); err != nil {
 		return nil, err
 	}
 	if body.Lift, err = h.readPublicisedLift(ctx, n); err != nil {
@@ -138,16 +145,17 @@ func (h *handlers) noticeFile(ctx context.Context, in *struct {
 	return in.Show(ctx, h.Files, notices.FilesOf(in.ID), in.FileID)
 }
 
-func (h *handlers) readNotice(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
-	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, false)
+type seenNotice struct {
+	ID      string `path:"id"`
+	Version int    `query:"version" minimum:"1" doc:"the version that the resident saw, by default the current one; if the notice has been corrected since, it stays unread"`
 }
 
-func (h *handlers) confirmNotice(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
-	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, true)
+func (h *handlers) readNotice(ctx context.Context, in *seenNotice) (*api.Nothing, error) {
+	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, in.Version, false)
+}
+
+func (h *handlers) confirmNotice(ctx context.Context, in *seenNotice) (*api.Nothing, error) {
+	return nil, h.Notices.MarkRead(ctx, api.Caller(ctx), in.ID, in.Version, true)
 }
 
 type saidBody struct {
@@ -162,9 +170,17 @@ func (h *handlers) fileObjection(ctx context.Context, in *struct {
 	Body struct {
 		Text  string   `json:"text" minLength:"1" maxLength:"2000"`
 		Files []string `json:"file_ids,omitempty" maxItems:"9"`
+
+		OrSuggest bool `json:"or_suggest,omitempty" doc:"if true and the caller owns no home that the notice reaches, the text is filed as a suggestion, whose status is open"`
 	}
 }) (*api.Body[saidBody], error) {
 	o, err := h.Notices.FileObjection(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Files)
+	if in.Body.OrSuggest && errors.Is(err, notices.ErrOwnersObject) {
+		if len(in.Body.Files) > 0 {
+			return nil, fault.InvalidField("body.file_ids", "您提的算建议，不能带照片。请去掉照片再交")
+		}
+		return h.suggest(ctx, in.ID, in.Body.Text)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -177,7 +193,11 @@ func (h *handlers) fileSuggestion(ctx context.Context, in *struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000"`
 	}
 }) (*api.Body[saidBody], error) {
-	g, err := h.Notices.Suggest(ctx, api.Caller(ctx), in.ID, in.Body.Text)
+	return h.suggest(ctx, in.ID, in.Body.Text)
+}
+
+func (h *handlers) suggest(ctx context.Context, noticeID, text string) (*api.Body[saidBody], error) {
+	g, err := h.Notices.Suggest(ctx, api.Caller(ctx), noticeID, text)
 	if err != nil {
 		return nil, err
 	}

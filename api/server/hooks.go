@@ -22,6 +22,7 @@ func (s *Server) checkHooks() error {
 		"Lifts.Pledges":              s.Lifts.Pledges != nil,
 		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
 		"Notices.ListConcerns":       s.Notices.ListConcerns != nil,
+		"Notices.NewAuthorFilter":    s.Notices.NewAuthorFilter != nil,
 		"Registry.NumbersChanged":    s.Registry.NumbersChanged != nil,
 		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
 		"Registry.RequestChanged":    s.Registry.RequestChanged != nil,

@@ -260,7 +260,8 @@ func (s *Server) addNotices(o Options) error {
 	s.PushReceiver = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
-		AnswerDays: o.Settings.ObjectionDays, ListConcerns: lifts.ListConcernsOf}
+		AnswerDays: o.Settings.ObjectionDays, ListConcerns: lifts.ListConcernsOf,
+		NewAuthorFilter: complaints.NewAuthorFilter}
 	s.Voting.Notices = s.Notices
 	for _, kind := range o.Settings.NoticeReview {
 		known, there := model.NoticeKinds[kind]

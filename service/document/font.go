@@ -141,7 +141,7 @@ func MissingWarning(subject, text string) (string, error) {
 func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 	var out strings.Builder
 	var missing []rune
-	for _, r := range strings.ReplaceAll(text, "\r\n", "\n") {
+	for _, r := range f.spellScripts(strings.ReplaceAll(text, "\r\n", "\n")) {
 		if standard := roster.StandardCharacter(r); standard != r && (f.hasGlyph(standard) || !f.hasGlyph(r)) {
 			r = standard
 		}

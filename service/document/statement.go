@@ -20,6 +20,7 @@ type PublicityStatement struct {
 	Postings                         []PublicPosting
 	Homes, Read, Confirmed, InPerson int64
 	Objections                       []PublicObjection
+	WithdrawnObjections              int // counted, and not listed
 	Concerns                         ConcernCount
 	Suggestions                      []PublicSuggestion
 	From                             model.Provenance
@@ -79,17 +80,7 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 		s.drawNote("每次重要修改后，公示期重新计算。")
 	}
 	s.drawPostings(p.Postings)
-	s.drawHeading("异议及处理")
-	if len(p.Objections) == 0 {
-		s.drawPlain("公示期内没有收到书面异议。")
-	} else {
-		t := table{columns: []column{{"序号", 1, centred}, {"提出时间", 3, centred}, {"异议内容", 6, flushLeft}, {"结果", 2, centred},
-			{"处理说明", 5, flushLeft}}}
-		for i, o := range p.Objections {
-			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(o.At), o.Text, o.Status, o.Outcome})
-		}
-		s.drawTable(t)
-	}
+	s.drawObjections(p.Objections, p.WithdrawnObjections)
 	s.drawConcerns(p.Concerns)
 	closing := closingBlock{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From,
 		sealed: true}
@@ -107,6 +98,27 @@ func WriteStatement(w io.Writer, p PublicityStatement) error {
 	}
 	s.end(closing)
 	return s.writeFile(w)
+}
+
+func (s *sheet) drawObjections(standing []PublicObjection, withdrawn int) {
+	s.drawHeading("异议及处理")
+	if len(standing) == 0 && withdrawn == 0 {
+		s.drawPlain("公示期内没有收到书面异议。")
+		return
+	}
+	if len(standing) == 0 {
+		s.drawPlain(fmt.Sprintf("公示期内登记的 %d 件书面异议均已撤回或撤销，没有其他书面异议。", withdrawn))
+		return
+	}
+	t := table{columns: []column{{"序号", 1, centred}, {"提出时间", 3, centred}, {"异议内容", 6, flushLeft}, {"结果", 2, centred},
+		{"处理说明", 5, flushLeft}}}
+	for i, o := range standing {
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(o.At), o.Text, o.Status, o.Outcome})
+	}
+	s.drawTable(t)
+	if withdrawn > 0 {
+		s.drawNote(fmt.Sprintf("另有 %d 件已撤回或撤销，不再列出。", withdrawn))
+	}
 }
 
 func (s *sheet) drawConcerns(c ConcernCount) {

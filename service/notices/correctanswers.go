@@ -30,7 +30,7 @@ func readObjectionInArea(db *gorm.DB, caller model.Caller, id string) (*model.Ob
 }
 
 // ObjectionRecord returns the correctable fields of an objection (异议) that staff entered from paper. If staff withdraw
-// it as a mistake, it is still listed in the report on the publicity period (公示情况说明).
+// it as a mistake, it is only counted in the report on the publicity period (公示情况说明).
 func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (*corrections.Record, error) {
 	o, n, err := readObjectionInArea(db, caller, id)
 	if err != nil {
@@ -60,7 +60,7 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 	}
 	if slices.Contains(model.ObjectionSteps[o.Status], model.ObjectionWithdrawn) {
 		r.Withdrawal = &corrections.Withdrawal{Name: "书面异议",
-			Note: "只用于重复登记或登错了公示。异议标为已撤回，不再阻止后续步骤；公示情况说明中仍会列出，并注明登记有误。",
+			Note: "只用于重复登记或登错了公示。异议标为已撤回，不再阻止后续步骤；公示情况说明中只计件数，不再列出。",
 			Apply: func(string) error {
 				_, err := s.advanceObjection(db, id, caller.ID, model.ObjectionWithdrawn, "登记有误，由工作人员撤销")
 				return err

@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
-	"gongdi/service/registry"
 	"gongdi/service/support/messages"
 )
 
@@ -54,8 +53,7 @@ func (s *Service) ReadLiftPublicity(db *gorm.DB, residentID, noticeID string) (L
 	if err != nil {
 		return LiftPublicity{}, err
 	}
-	isOwner := slices.ContainsFunc(homes, func(h registry.BoundHome) bool { return h.Relation == model.RelationOwner })
-	return LiftPublicity{Notice: n, MayObject: isOwner && checkObjectable(n, s.Now()) == nil}, nil
+	return LiftPublicity{Notice: n, MayObject: s.mayObjectWith(homes, n)}, nil
 }
 
 func (s *Service) listConcerns(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {

@@ -31,6 +31,8 @@ type Service struct {
 	AnswerDays int
 	// ListConcerns returns the owners' informal objections (有意见) to the lift that a notice publicises.
 	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
+	// NewAuthorFilter returns a function that removes from a text what identifies the resident who wrote ownText.
+	NewAuthorFilter func(name string, homes []registry.HomeNames, ownText string) func(string) string
 }
 
 // Errors that reject an operation on a notice.

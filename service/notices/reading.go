@@ -72,17 +72,23 @@ func (s *Service) noticeForResident(tx *gorm.DB, caller model.Caller,
 	if err != nil {
 		return nil, nil, err
 	}
-	homes, err := registry.HomesBoundTo(tx, caller.ID, s.Now())
+	homes, err := s.listHomesHeard(tx, caller.ID, n)
 	if err != nil {
 		return nil, nil, err
 	}
-	homes = slices.DeleteFunc(homes, func(h registry.BoundHome) bool {
-		return !isReached(h, n) && (n.HearsID == "" || !slices.Contains(h.Scopes(), n.HearsID))
-	})
 	if len(homes) == 0 || !wasShown(n, s.Now()) {
 		return nil, nil, fault.ErrNotFound
 	}
 	return n, homes, nil
+}
+
+// listHomesHeard returns a resident's homes that a notice is addressed to, or consults as neighbours.
+func (s *Service) listHomesHeard(tx *gorm.DB, residentID string, n *model.Notice) ([]registry.BoundHome, error) {
+	homes, err := registry.HomesBoundTo(tx, residentID, s.Now())
+	return slices.DeleteFunc(homes, func(h registry.BoundHome) bool {
+		isNeighbour := n.HearsID != "" && slices.Contains(h.Scopes(), n.HearsID)
+		return !isReached(h, n) && !isNeighbour
+	}), err
 }
 
 // wasShown reports whether residents have ever been able to read a notice.
@@ -93,11 +99,19 @@ func wasShown(n *model.Notice, now time.Time) bool {
 
 // MarkRead records that the caller's homes in a notice's audience have read the notice and, if confirmed is set,
 // acknowledged it. Reading or acknowledging the same version of the notice again does not change the stored times.
-func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string, confirmed bool) error {
+//
+// version is the version that the caller saw; 0 means the current one. An earlier version leaves the notice unread.
+func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string, version int, confirmed bool) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		n, homes, err := s.noticeForResident(tx, caller, id)
 		if err != nil {
 			return err
+		}
+		if version > n.Version {
+			return fault.InvalidField("query.version", "这份公告没有这个版本")
+		}
+		if version != 0 && version < n.Version {
+			return nil
 		}
 		var properties []string
 		for _, h := range homes {
@@ -181,8 +195,8 @@ func (s *Service) ListReadIDs(ctx context.Context, caller model.Caller, ids []st
 	return read, nil
 }
 
-// Published returns a published notice for anybody who scans its poster. It returns ErrNotPublished if the notice has
-// since been withdrawn.
+// Published returns a published notice for anybody who scans its poster. It returns ErrNotPublished, with the reason
+// as its detail, if the notice has since been withdrawn.
 func (s *Service) Published(ctx context.Context, id string) (*model.Notice, error) {
 	n, err := readNotice(s.DB.Read(ctx), noticeByID, id)
 	switch {
@@ -191,7 +205,7 @@ func (s *Service) Published(ctx context.Context, id string) (*model.Notice, erro
 	case !wasShown(n, s.Now()):
 		return nil, fault.ErrNotFound
 	case n.Stage != model.NoticePublished:
-		return nil, ErrNotPublished
+		return nil, ErrNotPublished.WithDetail("撤回的原因：" + n.Masked().WithdrawnReason)
 	}
 	return n, nil
 }

@@ -3,10 +3,12 @@ package notices
 import (
 	"context"
 	"io"
+	"slices"
 
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/service/document"
+	"gongdi/service/registry"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/safety"
 )
@@ -41,10 +43,6 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 	if err != nil {
 		return err
 	}
-	objections, err := s.ObjectionsTo(ctx, n.ID, "")
-	if err != nil {
-		return err
-	}
 	suggestions, err := s.SuggestionsOn(ctx, n.ID, "")
 	if err != nil {
 		return err
@@ -65,31 +63,66 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 		return err
 	}
 	for _, v := range versions {
-		p.Versions = append(p.Versions, document.PublicVersion{Number: v.Version, BeginsOn: v.BeginsOn, Reason: v.Reason})
+		p.Versions = append(p.Versions,
+			document.PublicVersion{Number: v.Version, BeginsOn: v.BeginsOn, Reason: v.Masked().Reason})
 	}
 	for _, g := range postings {
 		p.Postings = append(p.Postings, document.PublicPosting{On: g.PostedOn, Place: g.Place, Version: g.Version,
 			Pictures: len(g.Pictures)})
 	}
-	var ids []string
-	for _, o := range objections {
-		ids = append(ids, o.ID)
-	}
-	standings, err := safety.ReadReviewStatuses(s.DB.Read(ctx), ObjectionPapers("").Type, ids)
-	if err != nil {
+	if err := s.addObjections(ctx, n.ID, &p); err != nil {
 		return err
 	}
-	for _, o := range objections {
-		line := document.PublicObjection{Text: moderatedText(standings[o.ID], o.Said), Status: ObjectionWords[o.Status],
-			At: o.At}
-		if len(o.Steps) > 0 {
-			line.Outcome = o.Steps[len(o.Steps)-1].Said
-		}
-		p.Objections = append(p.Objections, line)
+	if err := s.hideAuthors(ctx, suggestions, ""); err != nil {
+		return err
 	}
 	for _, g := range suggestions {
 		p.Suggestions = append(p.Suggestions, document.PublicSuggestion{Text: moderatedText(g.Standing, g.Said),
 			Status: SuggestionWords[g.Status], Answer: g.Answer})
 	}
 	return document.WriteStatement(w, p)
+}
+
+// addObjections adds a notice's objections to its statement, without what identifies their authors. Withdrawn ones are
+// only counted.
+func (s *Service) addObjections(ctx context.Context, noticeID string, p *document.PublicityStatement) error {
+	all, err := s.ObjectionsTo(ctx, noticeID, "")
+	if err != nil {
+		return err
+	}
+	var ids, residentIDs, homeIDs []string
+	for _, o := range all {
+		ids = append(ids, o.ID)
+		residentIDs = append(residentIDs, o.ResidentID)
+		homeIDs = append(homeIDs, o.PropertyID)
+	}
+	db := s.DB.Read(ctx)
+	standings, err := safety.ReadReviewStatuses(db, ObjectionPapers("").Type, ids)
+	if err != nil {
+		return err
+	}
+	// An objection on paper has no resident, and may have no home.
+	isEmpty := func(id string) bool { return id == "" }
+	bound, err := registry.ReadBoundHomeNames(db, s.Vault, slices.DeleteFunc(residentIDs, isEmpty))
+	if err != nil {
+		return err
+	}
+	listed, err := registry.ReadHomeNames(db, s.Vault, slices.DeleteFunc(homeIDs, isEmpty))
+	if err != nil {
+		return err
+	}
+	for _, o := range all {
+		if o.Status == model.ObjectionWithdrawn {
+			p.WithdrawnObjections++
+			continue
+		}
+		hide := s.NewAuthorFilter(o.From, slices.Concat(bound[o.ResidentID], listed[o.PropertyID]), o.Said)
+		line := document.PublicObjection{Text: moderatedText(standings[o.ID], hide(o.Said)),
+			Status: ObjectionWords[o.Status], At: o.At}
+		if len(o.Steps) > 0 {
+			line.Outcome = hide(o.Steps[len(o.Steps)-1].Said)
+		}
+		p.Objections = append(p.Objections, line)
+	}
+	return nil
 }

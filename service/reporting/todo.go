@@ -74,15 +74,17 @@ WHERE e.area_code BETWEEN @area AND %s GROUP BY e.id, e.name, b.label, b.sort_ke
 ORDER BY e.name, e.id, b.sort_key`
 	homes = "SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue "
 
-	objectionsDue = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id, COALESCE(e.name, '') AS estate,
+	objectionsOpen = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id, COALESCE(e.name, '') AS estate,
 COALESCE(b.label, '') AS building, COUNT(*) AS count,
 SUM(CASE WHEN x.due_on < @today THEN 1 ELSE 0 END) AS overdue
 FROM objections x JOIN notices n ON n.id = x.notice_id LEFT JOIN properties p ON p.id = x.property_id
 LEFT JOIN buildings b ON b.id = p.building_id
 LEFT JOIN estates e ON e.id = p.estate_id
-WHERE n.area_code BETWEEN @area AND x.due_on <= @today
-AND x.status NOT IN ('settled', 'withdrawn', 'unsettled')
+WHERE n.area_code BETWEEN @area AND x.status NOT IN ('settled', 'withdrawn', 'unsettled')
 GROUP BY n.id, n.title, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, n.id, b.sort_key`
+	suggestionsOpen = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, COUNT(*) AS count
+FROM notices n CROSS JOIN suggestions x ON x.notice_id = n.id WHERE n.area_code BETWEEN @area AND x.status = 'open'
+GROUP BY n.id, n.title, n.audience_label ORDER BY n.audience_label, n.id`
 	disputesOpen = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, v.building,
 COUNT(*) AS count, 0 AS overdue
 FROM disputes x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
@@ -210,7 +212,8 @@ var workKinds = []workKind{
 	{"roll_reports", "名册异议待答复", "/motions/{id}/roll-reports", model.DraftMotions, rollReports},
 	{"roll_corrections", "名册更正待复核", "/motions/{id}/roll-corrections", model.ConductMotions, corrections},
 	{"evidence_requests", "核验材料申请待答复", "/motions/{id}/evidence-requests", model.AnswerEvidence, evidenceRequests},
-	{"objections", "公示异议今日到期或逾期", "/objections", model.WriteNotices, objectionsDue},
+	{"objections", "公示异议待处理", "/objections", model.WriteNotices, objectionsOpen},
+	{"suggestions", "居民建议待答复", "/notices", model.WriteNotices, suggestionsOpen},
 	{"notices_unreviewed", "公告待审核", "/notices", model.WriteNotices,
 		fmt.Sprintf(draftsUnderReview, "n.reviewed_by = '' AND n.created_by NOT IN @own")},
 	{"notices_reviewed", "公告已审核，待发布", "/notices", model.WriteNotices,

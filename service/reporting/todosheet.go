@@ -59,7 +59,7 @@ var (
 )
 
 // TodoSheet writes an A4 PDF of the caller's pending tasks at the homes of an estate, or of one of its buildings. It
-// lists the voters to visit, paper ballots to check or settle, residents to verify, objections that are due, and cases.
+// lists the voters to visit, paper ballots to check or settle, residents to verify, open objections, and cases.
 // Each building starts a new page.
 func (s *Service) TodoSheet(ctx context.Context, caller model.Caller, at *Estate, building string, w io.Writer) error {
 	list := &worklist{only: building}
@@ -202,29 +202,24 @@ var homeWork = []struct {
 JOIN properties p ON p.id = x.property_id
 JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND ` + registry.AwaitsOffice + `
 ORDER BY b.sort_key, p.sort_key, x.id`},
-	{"公示异议今日到期或逾期", "期限", model.WriteNotices,
+	{"公示异议待处理", "期限", model.WriteNotices,
 		`SELECT p.label, b.label AS building, x.at, x.due_on AS day FROM objections x
 JOIN properties p ON p.id = x.property_id
 JOIN buildings b ON b.id = p.building_id WHERE p.estate_id = ? AND x.status NOT IN ('settled', 'withdrawn',
-'unsettled') AND x.due_on <= ? ORDER BY b.sort_key, p.sort_key, x.id`},
+'unsettled') ORDER BY b.sort_key, p.sort_key, x.id`},
 }
 
 func (s *Service) addHomeTasks(ctx context.Context, caller model.Caller, at *Estate, list *worklist) error {
-	today := quantity.DateOf(s.Now())
 	for _, k := range homeWork {
 		if !caller.Role.May(k.right) {
 			continue
-		}
-		args := []any{at.ID}
-		if strings.Count(k.rows, "?") > 1 {
-			args = append(args, today)
 		}
 		var rows []struct {
 			Label, Building string
 			Day             quantity.Date
 			At              time.Time
 		}
-		if err := s.DB.Read(ctx).Raw(k.rows, args...).Scan(&rows).Error; err != nil {
+		if err := s.DB.Read(ctx).Raw(k.rows, at.ID).Scan(&rows).Error; err != nil {
 			return fmt.Errorf("list what waits in estate %s: %w", at.ID, err)
 		}
 		for _, r := range rows {

@@ -85,10 +85,10 @@ func TestAPublicityPeriodRunsIsObjectedToAndEnds(t *testing.T) {
 			t.Errorf("%s", first.Raw)
 		}
 		steps := office + "/" + id + "/objections/" + first.Text("id") + "/steps"
-		s.Post(s.clerk, steps, map[string]any{"status": "settled", "words": "x"}).Code(409, "objection_step")
 		for _, to := range []string{"accepted", "negotiating", "mediating", "settled"} {
 			s.Post(s.clerk, steps, map[string]any{"status": to, "words": "已与业主沟通"}).Want(200)
 		}
+		s.Post(s.clerk, steps, map[string]any{"status": "accepted", "words": "x"}).Code(409, "objection_step")
 		s.Do("DELETE", owner, "/api/v1/objections/"+first.Text("id"), nil).Code(409, "objection_step")
 		again := s.Post(owner, "/api/v1/notices/"+id+"/objections", map[string]any{"text": "噪声"}).Want(201).Text("id")
 		s.Do("DELETE", stranger, "/api/v1/objections/"+again, nil).Code(404, "not_found")
