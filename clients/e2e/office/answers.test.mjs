@@ -26,6 +26,7 @@ test('an objection and a suggestion to a notice are answered', async () => {
   await ask('POST', `/notices/${id}/suggestions`, { text: '多种几棵树' }, owner.token)
   const { page, dialog, click } = await at('street', '/notices/' + id)
   const objection = page.locator('form').filter({ has: page.getByLabel('答复内容') }).last()
+  await objection.getByLabel('办理状态').selectOption('negotiating')
   await objection.getByLabel('答复内容').fill('请设计单位再算一次')
   await objection.getByRole('button', { name: '保存' }).click()
   await page.getByText('请设计单位再算一次').waitFor()

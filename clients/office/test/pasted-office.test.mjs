@@ -56,7 +56,28 @@ check({
     ['每户三千元。'],
     /^修订时删除的文字没有贴进来。$/,
   ],
-  'text that a page shows struck through stays': ['<p><del>五千</del>三千</p>', ['五千三千'], /^划掉/],
+  'struck-out text goes, however it is struck': [
+    `<style>.old{text-decoration:underline line-through}</style><p>每户<s>50</s><del>40</del><strike>45</strike><span
+    class=old>60</span><span style="TEXT-DECORATION-LINE: line-through"><b>70</b></span>8\u03360\u033630元</p>
+    ${item('Symbol', '·', '<s>旧条款</s>')}`,
+    ['每户30元'],
+    /^划掉的文字没有贴进来。$/,
+  ],
+  'struck-out cells keep their places, and their words that stand': [
+    `<style>.et2{text-decoration:line-through}.font1{text-decoration:none}</style><table>${head}
+    <tr><td>301<td class=et2>50<td class=et2><font>50</font><font class=font1>30</font></table>`,
+    ['|房号|第一期|第二期|', '|301||30|'],
+    /^划掉/,
+  ],
+  'superscripts and subscripts do not join their neighbours': [
+    `<style>.font6{vertical-align:super}</style><p>10<sup>3</sup>，m<font class=font6>2</font>，10<span
+    style="vertical-align: super"><span>－１２</span></span>，CO<sub>2</sub>，2<sup>n</sup>，10<sup>1.5</sup>，50<sup>注1</sup>元</p>`,
+    ['10³，m²，10⁻¹²，CO₂，2^(n)，10^(1.5)，50^(注1)元'],
+  ],
+  'raised signs and indices that cannot be misread stay plain': [
+    '<p>3<sup>#</sup>楼，条例<sup>[1]</sup>，PM<sub>2.5</sub>，5<sup>①</sup></p>',
+    ['3#楼，条例[1]，PM2.5，5①'],
+  ],
   'hidden text goes, however it is hidden': [
     `<style>p.draft, li.draft\n{display:none;}</style><p>甲${hidden('密')}<span style="DISPLAY: none !important">密</span>
     <span style="mso-hide:all">密</span><span hidden>密</span><span style="visibility:hidden">密</span></p>

@@ -6,7 +6,7 @@ import { loadTypeScript } from './load.mjs'
 const { JSDOM } = createRequire(new URL('../../resident/', import.meta.url))('jsdom')
 const { DOMParser, Node, NodeFilter } = new JSDOM().window
 Object.assign(globalThis, { DOMParser, Node, NodeFilter })
-const { readHtml, readPlainText } = await loadTypeScript('../src/notices/editor/pasted.ts')
+const { readHtml, readMarkedText, readPlainText } = await loadTypeScript('../src/notices/editor/pasted.ts')
 
 /** The lines of a pasted text, without the empty ones and the rules of tables. */
 const linesOf = (html) =>
@@ -98,8 +98,14 @@ check({
 
 test('the clerk is told what a notice cannot keep', () => {
   const { notes } = readHtml('<img src=a><s>甲</s><table><tr><td>1栋<td rowspan=2>9万元<tr><td>2栋</table>')
-  assert.match(notes.join(), /图片.*划掉.*已拆开.*9万元/)
+  assert.match(notes.join(), /划掉.*图片.*已拆开.*9万元/)
   assert.deepEqual(readHtml('<p>甲</p><table><tr><td>乙<td>丙</table>').notes, [])
+})
+
+test('a plain field gets the text without struck-out words, and is left to the browser if it has no marks', () => {
+  assert.equal(readMarkedText('<p><b>费用</b></p><p><s>50</s>30元，10<sup>3</sup></p>'), '费用\n30元，10³')
+  assert.equal(readMarkedText('<style>.msoDel{text-decoration:line-through}</style><p>30元</p>'), '')
+  assert.equal(readPlainText('5\u03360\u033630元').text, '30元')
 })
 
 test('plain text keeps its rows, and says where cells may have been merged', () => {

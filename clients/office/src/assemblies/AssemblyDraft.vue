@@ -157,6 +157,7 @@ function remove() {
         :is-unsaved="isUnsaved"
         @discarding="changed = false"
         @check-roll="isCheckingRoll = true"
+        @close-at="draft.closes_at = $event"
       />
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />

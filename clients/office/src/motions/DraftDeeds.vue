@@ -2,6 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
+import DeadlineQuestion from '../parts/DeadlineQuestion.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import { IN_WORKING_DAYS } from '../polls/poll'
@@ -19,7 +20,7 @@ const props = defineProps<{
   isUnsaved: boolean // something is changed, or on its way to the server
   save: () => Promise<unknown>
 }>()
-const emit = defineEmits<{ discarding: []; checkRoll: [] }>()
+const emit = defineEmits<{ discarding: []; checkRoll: []; closeAt: [instant: string] }>()
 const asks = ref('')
 const router = useRouter()
 const REPEATED = [
@@ -43,11 +44,26 @@ const isReady = computed(
   () => isSettled.value && props.preflight?.missing.length === 0 && !props.preflight.questions.length,
 )
 
+const otherDeadline = computed(() => props.preflight?.warnings.find((w) => w.code === 'deadline_differs')?.message)
+const textClose = computed(() => props.preflight?.text_deadline)
+const mayFollowText = computed(
+  () => Date.parse(textClose.value!.closes_at) > Math.max(Date.now(), Date.parse(props.draft.opens_at)),
+)
+
+async function followText(): Promise<void> {
+  asks.value = ''
+  emit('closeAt', textClose.value!.closes_at)
+  await nextTick()
+  await props.save()
+  await nextTick()
+  await ask('publish')
+}
+
 /** Opens a confirmation; a form that nobody has changed is stored first. */
 async function ask(what: 'publish' | 'check'): Promise<void> {
   if (!props.id) await props.save().then(() => nextTick())
   if (what === 'check' && isSettled.value) emit('checkRoll')
-  if (what === 'publish' && isReady.value) asks.value = what
+  if (what === 'publish' && isReady.value) asks.value = otherDeadline.value ? 'deadline' : what
 }
 
 async function publish() {
@@ -71,6 +87,15 @@ async function discard() {
     <button v-if="id" @click="asks = 'discard'">删除草稿</button>
   </MenuButton>
   <button class="go" :disabled="!isReady && !isUntouched" @click="ask('publish')">发布</button>
+  <DeadlineQuestion
+    v-if="asks === 'deadline' && textClose"
+    :message="otherDeadline!"
+    :quote="textClose.quote"
+    :proposal="mayFollowText ? `${fullDayAndTime(textClose.closes_at)} 截止` : undefined"
+    @follow="followText"
+    @ignore="asks = 'publish'"
+    @close="asks = ''"
+  />
   <DeedDialog
     v-if="asks === 'publish'"
     :title="draft.kind === 'willingness' ? '发布这次意愿征询？' : '发布这次表决？'"

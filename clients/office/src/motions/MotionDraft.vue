@@ -120,6 +120,7 @@ const storeForId = async () => ((await isStored()) ? id.value : '')
       <DraftDeeds
         :id="id" :draft="draft" :preflight="preflight" :save="save.run" :may-save="complete && !save.busy.value"
         :is-unsaved="changed || save.busy.value || !!files?.busy" @discarding="changed = false" @check-roll="isCheckingRoll = true"
+        @close-at="draft.closes_at = $event"
       />
     </PageHead>
     <ActionNote class="note" :refused="save.refused.value" />

@@ -23,6 +23,7 @@ const isPublic = computed(() => props.notice.status === 'published' || props.not
 const isReviewedDraft = computed(() => props.notice.status === 'draft' && props.notice.reviewed)
 const mayReview = computed(() => may('review') && !isReviewedDraft.value)
 const lacksPeriod = computed(() => hasPeriod(props.notice.kind) && !props.notice.until) // the draft's form asks for it
+const otherDeadline = computed(() => props.notice.warnings?.find((w) => w.code === 'deadline_differs')) // days may have passed since its review
 const mayPublish = computed(() => may('publish') && isReviewedDraft.value && !lacksPeriod.value)
 
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params, parseAs: 'blob' }), props.notice.title + '.pdf'))
@@ -59,6 +60,9 @@ async function withdraw(reason: string) {
   <button v-else-if="mayPublish" class="go" @click="asked = 'publish'">发布</button>
   <button v-else-if="isPublic" class="go" :disabled="print.busy.value" @click="print.run">打印公告</button>
   <PublishDialog v-if="asked === 'publish'" :title="notice.title" :audience="notice.audience" :building-ids="notice.building_ids" :run="publish" @close="asked = ''">
+    <template #above>
+      <p v-if="otherDeadline" class="told">{{ otherDeadline.message }}。请返回，点“修改草稿”。</p>
+    </template>
     <NoticeText :html="notice.html" />
   </PublishDialog>
   <RemindDialog v-if="asked === 'remind'" :id="notice.id" of="notices" title="提醒未读住户" @close="asked = ''" />

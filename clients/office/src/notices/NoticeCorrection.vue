@@ -8,6 +8,7 @@ import { Refusal } from '../api/refusal'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
+import DeadlineQuestion from '../parts/DeadlineQuestion.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { formatTimes, toPrint } from './kinds'
@@ -17,6 +18,7 @@ import NoticeFiles from './NoticeFiles.vue'
 import { withoutTimeLines } from './templates'
 import TextWarnings from './TextWarnings.vue'
 import { useEditor } from './useEditor'
+import { usePeriodQuestion } from './usePeriodQuestion'
 
 // A published notice is corrected by a new version. Nothing is stored until that is sent.
 const props = defineProps<{ id: string }>()
@@ -53,8 +55,10 @@ const lacking = computed((): string => {
 const uploading = ref(false)
 const confirming = ref(false)
 const printsToo = ref(true)
+const { question, ask, ignore } = usePeriodQuestion()
 const check = useAction(async () => {
   if (lacking.value) throw new Refusal(422, 'invalid', lacking.value)
+  if (await ask(draft)) return
   if (isReviewedKind.value) await send()
   else confirming.value = true
 })
@@ -91,6 +95,7 @@ async function send(): Promise<void> {
         :body="draft.body"
         :from="draft.from"
         :until="draft.until"
+        :days="draft.publicity_days"
         :is-time-told="!!oldTimesWarning"
         @tidied="draft.body = $event"
       />
@@ -110,6 +115,13 @@ async function send(): Promise<void> {
       <NoticeFiles v-model="draft.file_ids" :notice-id="id" @uploading="uploading = $event" />
       <template #below><p class="hint">发布后，已绑定的居民可在“消息”里看到。墙上的和群里的，请换成新的。</p></template>
     </NoticeEditor>
+    <DeadlineQuestion
+      v-if="question"
+      :message="question.message"
+      :quote="question.quote!"
+      @ignore="(ignore(), check.run())"
+      @close="question = undefined"
+    />
     <NoticeConfirmation
       v-if="confirming"
       v-model="printsToo"

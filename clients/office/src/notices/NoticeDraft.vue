@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, nextTick, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
@@ -10,6 +10,8 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import { pageTurn } from '../drafts/versions'
 import ActionNote from '../parts/ActionNote.vue'
+import DeadlineQuestion from '../parts/DeadlineQuestion.vue'
+import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -25,6 +27,7 @@ import { fillTemplate, isKindSaid, PURPOSES, withoutTimeLines, type Purpose } fr
 import TextWarnings from './TextWarnings.vue'
 import NoticeFiles from './NoticeFiles.vue'
 import { useEditor } from './useEditor'
+import { usePeriodQuestion } from './usePeriodQuestion'
 
 const props = defineProps<{ id?: string }>()
 const route = useRoute()
@@ -97,21 +100,34 @@ async function leaveForReview() {
   kept.finish()
   await router.push('/notices/' + id.value)
 }
-const discard = useAction(async () => {
+const isDiscarding = ref(false)
+async function discard() {
   changed.value = false // else it would be stored once more while one leaves
   await want(api.DELETE('/api/v1/staff/notices/{id}', { params: { path: { id: id.value! } } }))
   kept.finish()
   await router.push('/notices')
-})
+}
 const confirming = ref(false)
 const printsToo = ref(true)
 const findStoredId = async () => ((await isStored()) ? id.value : undefined)
 const lacking = computed(() => findLack())
 const needsReview = computed(() => isReviewedKind.value && (!isReviewed.value || changed.value))
 const isResult = computed(() => draft.about?.type === 'motion' && body.value.subject === 'result')
+const { question, ask, ignore } = usePeriodQuestion()
+const daysInText = computed(() => {
+  const least = terms.value.find((term) => term.subject === draft.subject)?.least_days ?? 1
+  const days = question.value?.publicity_days ?? 0
+  return days >= least ? days : undefined
+})
+async function followText() {
+  draft.publicity_days = daysInText.value
+  question.value = undefined
+  await nextTick() // the draft then counts as changed
+  await check.run()
+}
 const check = useAction(async () => {
   if (lacking.value) throw new Refusal(422, 'invalid', lacking.value)
-  if (!(await isStored())) return
+  if (!(await isStored()) || (await ask(body.value))) return
   if (needsReview.value) await (mayReview.value ? review() : leaveForReview())
   else confirming.value = true
 })
@@ -126,7 +142,7 @@ const deed = computed(() => {
   if (needsReview.value) return mayReview.value ? '审核通过' : '请同事审核'
   return draft.kind === 'publicity' ? '发布公示' : '发布'
 })
-const refused = computed(() => check.refused.value ?? save.refused.value ?? discard.refused.value)
+const refused = computed(() => check.refused.value ?? save.refused.value)
 </script>
 
 <template>
@@ -134,12 +150,12 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? disc
     <PageHead :title="draft.title || '写公告公示'" :estate-id="estateId">
       <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
       <button :disabled="save.busy.value || !draft.title || !draft.body" @click="save.run()">保存草稿</button>
-      <MenuButton words="更多"><button v-if="id" :disabled="discard.busy.value" @click="discard.run">删除草稿</button></MenuButton>
+      <MenuButton words="更多"><button v-if="id" @click="isDiscarding = true">删除草稿</button></MenuButton>
       <button class="go" :disabled="check.busy.value || kept.conflicts.length > 0 || uploading || !draft.title || !draft.body" @click="check.run">{{ deed }}</button>
     </PageHead>
     <ActionNote class="note" :refused="refused" />
     <p v-if="oldTimesWarning && !confirming" class="told note" role="status">{{ oldTimesWarning }}</p>
-    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" :is-time-told="!!oldTimesWarning" @tidied="draft.body = $event" />
+    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" :days="body.publicity_days" :is-time-told="!!oldTimesWarning" @tidied="draft.body = $event" />
     <KeptNote :kept="kept" />
     <NoticeEditor :key="kept.turn" :model-value="draft" :own="stored.data.value" :terms="terms" :reach="reach" :refused="refused" :asks-kind="!isSaid && purpose === 'blank'" @typed="isTemplateText = false">
       <template v-if="offersTemplates" #first>
@@ -158,6 +174,18 @@ const refused = computed(() => check.refused.value ?? save.refused.value ?? disc
         <p class="hint">发布前，图片和文件带“草稿”字样，没有二维码。</p>
       </template>
     </NoticeEditor>
+    <DeadlineQuestion
+      v-if="question"
+      :message="question.message"
+      :quote="question.quote!"
+      :proposal="daysInText ? `公示 ${daysInText} 天` : undefined"
+      @follow="followText"
+      @ignore="(ignore(), check.run())"
+      @close="question = undefined"
+    />
+    <DeedDialog v-if="isDiscarding" title="删除这份草稿？" deed="删除" stay="保留" :run="discard" @close="isDiscarding = false">
+      <p>{{ draft.title }}。草稿尚未发布，删除后不能恢复。</p>
+    </DeedDialog>
     <NoticeConfirmation v-if="confirming" v-model="printsToo" :draft="body" :warning="oldTimesWarning" :run="publish" @close="confirming = false" />
   </LoadState>
 </template>

@@ -12,13 +12,14 @@ import FileLinks from '../parts/FileLinks.vue'
 const props = defineProps<{ noticeId: string; objection: Schema['ObjectionBody'] }>()
 const emit = defineEmits<{ answered: [] }>()
 const STEPS = ['accepted', 'negotiating', 'mediating', 'settled', 'unsettled'] as const
-const form = reactive({ status: 'accepted' as (typeof STEPS)[number], words: '' })
+const form = reactive({ status: '' as (typeof STEPS)[number] | '', words: '' })
 const kept = useKept('objection ' + props.objection.id, { words: toRef(form, 'words') })
 kept.open()
 
 const answer = useAction(async () => {
   const path = { id: props.noticeId, objection_id: props.objection.id }
-  await want(api.POST('/api/v1/staff/notices/{id}/objections/{objection_id}/steps', { params: { path }, body: form }))
+  const body = { status: form.status as (typeof STEPS)[number], words: form.words }
+  await want(api.POST('/api/v1/staff/notices/{id}/objections/{objection_id}/steps', { params: { path }, body }))
   form.words = ''
   kept.saved()
   emit('answered')
@@ -27,10 +28,10 @@ const isOpen = computed(() => !['settled', 'withdrawn'].includes(props.objection
 // One that could not be settled still holds its gate, and people may agree later.
 const steps = computed((): (typeof STEPS)[number][] => {
   const { status } = props.objection
-  if (status === 'submitted') return ['accepted']
+  if (status === 'submitted') return [...STEPS]
   return status === 'unsettled' ? ['settled'] : STEPS.filter((step) => step !== 'accepted' && step !== status)
 })
-watchEffect(() => steps.value.includes(form.status) || (form.status = steps.value[0]!))
+watchEffect(() => steps.value.some((step) => step === form.status) || (form.status = ''))
 </script>
 
 <template>
@@ -41,7 +42,7 @@ watchEffect(() => steps.value.includes(form.status) || (form.status = steps.valu
     <p v-for="(step, i) in objection.steps" :key="step.id" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}{{ step.corrected_at && '（已更正）' }}
       <CorrectButton v-if="step.words" :id="step.id" of="objection-steps" :name="`异议的第 ${i + 1} 步`" @corrected="$emit('answered')" /></p>
     <form v-if="isOpen" @submit.prevent="answer.run">
-      <select v-model="form.status" class="in" aria-label="办理状态"><option v-for="status in steps" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
+      <select v-model="form.status" class="in" required aria-label="办理状态"><option value="" disabled>请选择结果</option><option v-for="status in steps" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>
       <input v-model="form.words" class="in" required maxlength="500" aria-label="答复内容" placeholder="答复内容" />
       <button :disabled="answer.busy.value">保存</button>
     </form>
@@ -54,5 +55,5 @@ watchEffect(() => steps.value.includes(form.status) || (form.status = steps.valu
 .objection { padding: 10px 0; border-top: 1px solid var(--line); }
 form { display: flex; gap: 8px; margin-top: 6px; }
 .in { margin: 0; }
-select.in { width: 120px; }
+select.in { width: 136px; }
 </style>

@@ -4,7 +4,14 @@ import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 
 // What of a notice will not reach its reader as it was meant, checked while it is typed.
-const props = defineProps<{ title: string; body: string; from?: string; until?: string; isTimeTold?: boolean }>()
+const props = defineProps<{
+  title: string
+  body: string
+  from?: string
+  until?: string
+  days?: number
+  isTimeTold?: boolean
+}>()
 // tidied: the text as it will be stored, where pasted rows have become a table.
 const emit = defineEmits<{ tidied: [body: string] }>()
 const PAUSE = 300 // milliseconds after the last key
@@ -18,8 +25,8 @@ watch(props, () => {
 onScopeDispose(() => clearTimeout(timer))
 
 const found = useQuery(async () => {
-  const { title, body: words, from, until } = text.value
-  const body = { title, body: words, from, until }
+  const { title, body: words, from, until, days } = text.value
+  const body = { title, body: words, from, until, publicity_days: days || undefined }
   if (!body.title && !body.body) return []
   const checked = await want(api.POST('/api/v1/staff/notice-checks', { body }))
   if (checked.body !== body.body && body.body === props.body) emit('tidied', checked.body)

@@ -31,7 +31,7 @@ const SUBJECTS: [string, IconName, RegExp][] = [
     'house',
     /^(waiting_answers|bindings|wrong_tries|representations|data_requests|ending|content_checks)/,
   ],
-  ['公告公示', 'megaphone', /^(objections|notices_|revisions)/],
+  ['公告公示', 'megaphone', /^(objections|suggestions|notices_|revisions)/],
   ['业委会和物业', 'users', /^(foundings|committee_|managers)/],
   ['其他', 'list-todo', /./],
 ]

@@ -1,6 +1,7 @@
 // Reads the clipboard of Word, WPS, Excel, a web page or a chat into the stored format.
 import type { Block } from '../../../../resident/src/words/markdown'
-import { removeUnseen } from './pastedHidden'
+import { NOTES, removeStrokes, removeUnseen } from './pastedHidden'
+import { replaceScripts } from './pastedScripts'
 import { isListMarker, isOverflowing, readClasses, readStyle, type Page } from './pastedStyles'
 import { readSigns, replaceSigns } from './pastedSymbols'
 import { flattenTable, formatRows } from './pastedTable'
@@ -25,8 +26,6 @@ const newLine = (words: string, level = 0): Block => ({ words, level })
 function readFormat(element: Element, outer: Format, page: Page): Format {
   const weight = readStyle(element, 'font-weight', page).replace('inherit', '')
   const spaces = readStyle(element, 'white-space(?:-collapse)?', page)
-  const isStruck = readStyle(element, 'text-decoration(?:-line)?', page).includes('line-through')
-  if (isStruck || /^(S|STRIKE|DEL)$/.test(element.tagName)) page.notes.add('划掉的文字成了普通文字，请核对。')
   return {
     isBold: weight ? /bold|[6-9]00/.test(weight) : outer.isBold || /^(B|STRONG)$/.test(element.tagName),
     keepsLines: spaces ? spaces.startsWith('pre') : outer.keepsLines || element.tagName === 'PRE',
@@ -91,7 +90,7 @@ function readBlocks(root: Element, format: Format, page: Page): Block[] {
 
   function addChildren(parent: Element, inner: Format): void {
     for (const node of parent.childNodes) {
-      if (node.nodeType === Node.TEXT_NODE) addText(node.textContent!, inner)
+      if (node.nodeType === Node.TEXT_NODE) addText(removeStrokes(node.textContent!, page.notes), inner)
       if (node.nodeType === Node.ELEMENT_NODE) addElement(node as Element, inner)
     }
   }
@@ -164,14 +163,27 @@ function formatBlocks(blocks: Block[]): string {
   return parts.join('\n').replace(/\n{3,}/g, '\n\n')
 }
 
-export function readHtml(html: string): Pasted {
+function readPage(html: string): { blocks: Block[]; page: Page; scripts: number } {
   const isBareRows = /<t[rd][\s>]/i.test(html) && !/<table[\s>]/i.test(html)
   const parsed = new DOMParser().parseFromString(isBareRows ? `<table>${html}</table>` : html, 'text/html')
   const page = { styles: readClasses(parsed), notes: new Set<string>() }
   removeUnseen(parsed.body, page)
   replaceSigns(parsed.body, '', page)
+  const scripts = replaceScripts(parsed.body, page)
   markLists(parsed.body, page)
-  const blocks = readBlocks(parsed.body, { isBold: false, keepsLines: false }, page)
+  return { blocks: readBlocks(parsed.body, { isBold: false, keepsLines: false }, page), page, scripts }
+}
+
+/** Returns HTML as text without markup, if it has struck-out, raised or lowered words; otherwise ''. */
+export function readMarkedText(html: string): string {
+  const { blocks, page, scripts } = readPage(html)
+  if (!scripts && !page.notes.has(NOTES.struck) && !page.notes.has(NOTES.deleted)) return ''
+  const lines = blocks.flatMap(({ words, rows }) => rows?.map((row) => row.join('\t')) ?? words)
+  return lines.join('\n').trim()
+}
+
+export function readHtml(html: string): Pasted {
+  const { blocks, page } = readPage(html)
   // In a notice that is bold throughout, a sentence is no heading.
   const lines = blocks.filter((block) => block.words)
   if (lines.every((line) => line.level)) {
@@ -184,6 +196,6 @@ export function readHtml(html: string): Pasted {
 export function readPlainText(text: string): Pasted {
   const notes = new Set<string>()
   if (/\S\t+\S.*\r?\n\t+\S/.test(text)) notes.add('表格里有空着的格子。原来是合并单元格的，请补上内容。')
-  const lines = readSigns(text, '', notes).split(/\r\n?|\n/)
+  const lines = readSigns(removeStrokes(text, notes), '', notes).split(/\r\n?|\n/)
   return { text: formatBlocks(lines.map((line) => newLine(line))), notes: [...notes] }
 }

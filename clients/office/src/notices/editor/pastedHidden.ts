@@ -1,10 +1,12 @@
-// Removes from pasted HTML what its author did not mean residents to read: comments, deletions and hidden parts.
+// Removes from pasted HTML what its author did not mean residents to read: comments, and deleted, struck-out and
+// hidden parts.
 import { isListMarker, isOverflowing, readStyle, type Page } from './pastedStyles'
 import { placeCells } from './pastedTable'
 
-const NOTES = {
+export const NOTES = {
   comment: '批注没有贴进来。',
   deleted: '修订时删除的文字没有贴进来。',
+  struck: '划掉的文字没有贴进来。',
   hidden: '隐藏的文字没有贴进来。',
   cells: '表格里隐藏的行、列没有贴进来，请核对合计。',
   clipped: '单元格里没显示全的文字也贴进来了，请核对。',
@@ -24,6 +26,23 @@ function isComment(element: Element, page: Page): boolean {
 /** A <del> without an author or a time is text that a web page shows struck through. */
 const isDeleted = (element: Element): boolean =>
   element.matches('.msoDel, .TrackChangeTextDeletion, del[cite], del[datetime]')
+
+const readDecoration = (element: Element, page: Page): string => readStyle(element, 'text-decoration(?:-line)?', page)
+
+/** A struck-out row counts in its cells, which keep their places. */
+function isStruck(element: Element, page: Page): boolean {
+  if (element.tagName === 'TR') return false
+  const decoration = readDecoration(element, page)
+  if (element.matches('s, strike, del')) return decoration !== 'none'
+  const ofRow = element.matches('td, th') ? readDecoration(element.parentElement!, page) : ''
+  return (decoration + ofRow).includes('line-through')
+}
+
+/** A spreadsheet gives a cell the style of its first words, and later words say that they are not struck out. */
+function emptyStruckCell(cell: Element, page: Page): void {
+  const standing = Array.from(cell.children).filter((part) => readDecoration(part, page) === 'none')
+  cell.replaceChildren(...standing)
+}
 
 function isHidden(element: Element, page: Page): boolean {
   const hiddenFrom = readStyle(element, 'mso-hide', page)
@@ -82,8 +101,8 @@ function removeHiddenCells(table: HTMLTableElement, page: Page): void {
 function findReason(element: Element, page: Page): keyof typeof NOTES | undefined {
   if (isComment(element, page)) return 'comment'
   if (isDeleted(element)) return 'deleted'
-  if (!isHidden(element, page)) return undefined
-  return isClipped(element, page) ? 'clipped' : 'hidden'
+  if (!isHidden(element, page)) return isStruck(element, page) ? 'struck' : undefined
+  return isClipped(element, page) && !isStruck(element, page) ? 'clipped' : 'hidden'
 }
 
 function hasOnlyMarker(paragraph: Element, page: Page): boolean {
@@ -98,12 +117,20 @@ function removeFrom(parent: Element, page: Page): void {
     const reason = findReason(element, page)
     if (reason && hasWords(element)) page.notes.add(NOTES[reason])
     if (!reason || reason === 'clipped') removeFrom(element, page)
+    else if (reason === 'struck' && element.matches('td, th')) emptyStruckCell(element, page)
     else if (element.matches('td, th'))
       element.textContent = '' // its neighbours stay under their heads
     else element.remove()
   }
   const hasLostWords = !!before && before !== parent.textContent
   if (hasLostWords && hasOnlyMarker(parent, page)) parent.remove()
+}
+
+/** Removes the characters that a chat or a plain text strikes out with a combining stroke. */
+export function removeStrokes(text: string, notes: Set<string>): string {
+  const rest = text.replace(/.[\u0335\u0336]/gu, '')
+  if (rest !== text) notes.add(NOTES.struck)
+  return rest
 }
 
 /** Removes what is unseen from a page's body, and tells the clerk of each kind. */
