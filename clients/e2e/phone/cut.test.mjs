@@ -120,9 +120,9 @@ const writes = {
   }),
   'DELETE /objections/{id}': async (r) => ({
     ...r.owner, page: 'notice/detail?id=' + (await theNotice(r)).id, kept: 'objections', is: (o) => o.status === 'withdrawn',
-    act: (p) => p.tap('不提了，收回'), held: /还没有收回/, again: '还没有收回，再试一次', counts: /您有意见吗/,
+    act: async (p) => (await p.tap('不提了，收回'), p.tap('收回，不提了')), held: /还没有收回/, again: '还没有收回，再试一次', counts: /您有意见吗/,
   }),
-  'POST /notices/{id}/suggestions': async (r) => ({
+  'POST /notices/{id}/objections of a tenant': async (r) => ({
     ...(await aTenant(r)), page: 'notice/object?id=' + (await theNotice(r)).id, kept: 'suggestions',
     act: async (p) => (await p.type('多装一盏灯'), p.tap('交给社区')), counts: '您的建议，社区收到了',
   }),
@@ -273,7 +273,7 @@ test('every write of the phone is known here', () => {
 /** cutThrice cuts one write before it leaves the phone, after the server took it, and while the server restarts. */
 async function cutThrice(page, write) {
   const [verb, path] = write.split(' ')
-  const url = new RegExp('/api/v1' + path.replace(/\{\w+\}/g, '[^/]+') + '(\\?_method=\\w+)?$')
+  const url = new RegExp('/api/v1' + path.replace(/\{\w+\}/g, '[^/]+') + '(\\?(_method|version)=\\w+)?$')
   const moments = Object.values(cuts)
   const line = { tries: 0 }
   await page.route(url, async (route) => {

@@ -165,6 +165,7 @@ test('a second objection stands beside the first, and each is withdrawn alone', 
   await p.sees('挡住窗户了')
   await snap(p, 'objections')
   await p.tap('不提了，收回')
+  await p.tap('收回，不提了')
   await p.sees('您的意见，社区收到了')
   assert.doesNotMatch(await shownText(p), /离楼太近/)
 })

@@ -67,6 +67,16 @@ test('her objection stands among what she has reported, and says when it is late
   await savePicture(p.page, 'lift-objection-late')
 })
 
+test('the form does not guess while it cannot learn whether a publicity runs', async (t) => {
+  const p = await phone(t, payers[1].openid)
+  await p.page.route(/lift_plan_id=/, (route) => route.abort())
+  await p.go('lift/object?id=' + plan.id)
+  await p.sees('再试一次')
+  await p.page.unroute(/lift_plan_id=/)
+  await p.tap('再试一次')
+  await p.sees('现在提的是正式异议')
+})
+
 test('a danger in a formal objection is also reported', async (t) => {
   const p = await phone(t, payers[1].openid)
   await p.go('lift/object?id=' + plan.id)

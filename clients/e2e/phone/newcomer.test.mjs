@@ -73,7 +73,7 @@ test('a notice leads back to the home screen and its survey, and a newcomer can 
   await asClerk('POST', `/notices/${outage.id}/withdraw`, { reason: '不停了' })
   const late = await phone(t, makePerson(), { size })
   await late.page.goto(reader.page.url())
-  await inspect(late, 'withdrawn', '可能已经撤回了')
+  await inspect(late, 'withdrawn', '这份通知已经撤回', '不停了')
   await sender.revisit('notice/detail?id=' + outage.id)
   await sender.sees('这份通知已经撤回')
   assert.equal(await sender.button('转发').count(), 0)

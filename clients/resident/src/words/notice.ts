@@ -23,6 +23,12 @@ export function listCorrections(versions: Schema['VersionBody'][]): string[] {
   return lines.reverse()
 }
 
+export const withdrawnHead = '这份通知已经撤回'
+
+/** sayWhyWithdrawn is empty for a notice that is not withdrawn. */
+export const sayWhyWithdrawn = (notice: Schema['NoticeBody']): string =>
+  notice.status === 'withdrawn' ? '撤回的原因：' + notice.withdrawn_reason : ''
+
 const stands: Record<string, string> = {
   submitted: '社区收到了', accepted: '社区已经受理', negotiating: '社区正在商量', mediating: '正在调解', settled: '已经解决', unsettled: '没有谈成',
 }

@@ -107,7 +107,8 @@ onShow(() => (known.value || stranger.value) && loadRequests()) // she comes bac
 
 async function open() {
   await show()
-  if (isGone.value) place.value = undefined // a cached notice may have been withdrawn
+  if (isGone.value) place.value = undefined // what is cached may have been withdrawn
+  if (isGone.value && scene.value.startsWith('n:')) return replaceBy('text/index', { notice: scene.value.slice(2) }) // it says why
   if (!place.value) return
   rememberPlace(place.value.at)
   const { type, id } = place.value

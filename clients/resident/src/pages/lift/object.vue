@@ -15,12 +15,13 @@ import Screen from '../../parts/Screen.vue'
 import { go, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad, type PageParams } from '../../platform/params'
-import { readStored, removeStored, writeStored } from '../../platform/store'
+import { removeStored } from '../../platform/store'
 import { isSecondTap } from '../../platform/taps'
 import { useReading } from '../../report/reading'
 import { useSending } from '../../report/sending'
 import SendScreen from '../../report/SendScreen.vue'
 import { usePictures } from '../../use/files'
+import { useKeptText } from '../../use/keptText'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { dueOf, headOf, type Filed } from '../../words/complaint'
@@ -35,7 +36,7 @@ const codesOfEndedPublicity = ['publicity_over', 'notice_not_published']
 const params = ref<PageParams>({})
 const name = (): string => 'report.lift.' + params.value.id
 const ticked = ref<string[]>([])
-const text = ref('')
+const text = useKeptText(name)
 const said = computed(() => [...ticked.value, text.value.trim()].filter(Boolean).join('；'))
 const { pictures, ids, pending, failed, take, send, remove, clear } = usePictures(3)
 
@@ -45,6 +46,10 @@ const publicities = useQuery(
 )
 const isTooLate = ref(false)
 const publicity = computed(() => (isTooLate.value ? undefined : publicities.data.value?.items[0]))
+// Without the server's answer, a formal objection would be sent as a mere case.
+const isKindKnown = computed(
+  () => !!publicity.value || isTooLate.value || (!!publicities.data.value && !publicities.failed.value),
+)
 const cases = useQuery(
   () => 'cases',
   () => loadAllPages((page) => call('get', '/api/v1/complaints', { query: page })),
@@ -89,13 +94,11 @@ const button = computed(() => {
 
 onPageLoad((query) => {
   params.value = query
-  text.value = readStored<string>('draft.' + name()) ?? ''
   learnNews()
   publicities.show()
 })
 onShow(cases.show)
 onUnmounted(clear)
-watch(text, (draft) => (draft ? writeStored('draft.' + name(), draft) : removeStored('draft.' + name())))
 watch(objected, () => removeStored('draft.' + name()))
 watch(objecting.refused, (why) => why && publicities.refresh())
 // The publicity has ended while she typed. Her words still arrive.
@@ -157,7 +160,7 @@ async function handIn(): Promise<void> {
     @again="objecting.again"
   />
   <Screen
-    v-else-if="publicities.data.value || publicities.failed.value"
+    v-else-if="isKindKnown"
     :title="title"
     who="跟社区说"
     :aloud="[question, meaning, ...worries, text, disclosure]"
@@ -193,5 +196,5 @@ async function handIn(): Promise<void> {
       <button :class="['do', isReady ? '' : 'off']" data-eventsync="true" @click="handIn">{{ button }}</button>
     </template>
   </Screen>
-  <Opening v-else :title="title" @again="publicities.show" />
+  <Opening v-else :title="title" :failed="publicities.failed.value" @again="publicities.refresh" />
 </template>

@@ -75,7 +75,8 @@ const read = useWrite(() => 'read.' + m.value?.result_notice?.id, () => undefine
 /** leave tells the office that the household knows of the posted result; what fails goes up by itself later. */
 function leave() {
   const posted = m.value?.result_notice
-  if (posted?.running) read.submit('知道了', 'motion/result', 'post', '/api/v1/notices/{id}/confirm', { path: { id: posted.id } })
+  const query = { version: 1 } // this page shows none of the notice's corrections
+  if (posted?.running) read.submit('知道了', 'motion/result', 'post', '/api/v1/notices/{id}/confirm', { path: { id: posted.id }, query })
   if (questionId.value) goBack()
   else goHome()
 }

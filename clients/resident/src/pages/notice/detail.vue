@@ -10,24 +10,25 @@ import LineIcon from '../../parts/LineIcon.vue'
 import MarkdownText from '../../parts/MarkdownText.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import WithdrawnNote from '../../parts/WithdrawnNote.vue'
 import { dial } from '../../platform/media'
 import { address, go, goBack, replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { shareCard } from '../../platform/share'
 import { shieldFromSecondTap } from '../../platform/taps'
+import { useCheckedQuery } from '../../use/checkedQuery'
 import { openPaper } from '../../use/files'
 import { readSeenHome } from '../../use/home'
-import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { sayUrge } from '../../words/complaint'
 import { day, left, near, sayCorrected } from '../../words/dates'
 import { sayText } from '../../words/markdown'
-import { latestReply, listCorrections, newestFirst, objectionWord, sayHappening, sayObjectionDue, suggestionWord } from '../../words/notice'
+import { latestReply, listCorrections, newestFirst, objectionWord, sayHappening, sayObjectionDue, sayWhyWithdrawn, suggestionWord, withdrawnHead } from '../../words/notice'
 import ObjectionCard from './ObjectionCard.vue'
 
 const id = ref('')
-const { data: notice, failed, show } = useQuery(() => 'notice.' + id.value, () =>
+const { data: notice, failed, strip, show } = useCheckedQuery(() => 'notice.' + id.value, () =>
   call('get', '/api/v1/notices/{id}', { path: { id: id.value } }),
 )
 const mine = computed(() => notice.value?.my_objections.filter((o) => o.status !== 'withdrawn').sort(newestFirst) ?? [])
@@ -41,12 +42,17 @@ const corrections = computed(() => listCorrections(notice.value?.versions ?? [])
 const isMoved = computed(() => !!notice.value?.versions.some((v) => v.from && sayHappening(v) !== happening.value))
 const publicity = computed(() => notice.value?.kind === 'publicity' && notice.value.status === 'published')
 const head = computed(() => notice.value!.title + (publicity.value && notice.value!.subject !== 'result' ? '，您有意见吗？' : ''))
-const who = computed(() => (notice.value?.status === 'withdrawn' ? '这份通知已经撤回' : publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
+const whyWithdrawn = computed(() => (notice.value ? sayWhyWithdrawn(notice.value) : ''))
+const withdrawnAloud = computed(() => (whyWithdrawn.value ? [withdrawnHead, notice.value!.title, whyWithdrawn.value] : []))
+// Beside her objections, the text is shown only if it is no longer the one that she objected to.
+const isCorrectedSince = computed(() => !whyWithdrawn.value && mine.value.every((o) => o.version < notice.value!.version))
+const who = computed(() => (publicity.value && notice.value?.ends_on ? `公示到${day(notice.value.ends_on)}${notice.value.ends_provisional ? '（暂定）' : ''}，${left(notice.value.ends_on + 'T23:59:00+08:00')}` : `${near(notice.value?.published_at ?? 0)}发的`))
 const read = useWrite(() => 'read.' + id.value, () => undefined)
 const knows = ref(false)
 const lift = computed(() => notice.value?.lift)
 const reminder = computed(() => lift.value?.reminder ?? '')
 const object = () => (lift.value?.may_object ? go('lift/object', { id: lift.value.plan_id }) : go('notice/object', { id: id.value }))
+const formName = computed(() => (lift.value?.may_object ? 'report.lift.' + lift.value.plan_id : 'objection.' + id.value))
 const hasSpoken = computed(() => mine.value.length + advised.value.length > 0)
 
 const isPublic = computed(() => !!notice.value && notice.value.status !== 'withdrawn')
@@ -64,24 +70,30 @@ onPageLoad(async (q) => {
   if (vote && !q.full && !hasMore) return replaceBy('motion/result', { id: vote })
   // Whoever has objected or suggested has read the notice, and is not asked for 知道了.
   if (hasSpoken.value && readSeenHome()?.waiting.some((task) => task.id === id.value))
-    read.submit('知道了', 'notice/detail', 'post', '/api/v1/notices/{id}/read', { path: { id: id.value } })
+    read.submit('知道了', 'notice/detail', 'post', '/api/v1/notices/{id}/read', { path: { id: id.value }, query: { version } })
 })
 /** know tells the office that the household knows, and leaves the notice; what fails goes up by itself later. */
 async function know() {
   if (knows.value) return
   knows.value = true
   const panel = askForNews('notice')
-  const path = { id: id.value }
-  read.submit('知道了', 'notice/detail', 'post', publicity.value ? '/api/v1/notices/{id}/confirm' : '/api/v1/notices/{id}/read', { path })
+  const seen = { path: { id: id.value }, query: { version: notice.value!.version } }
+  read.submit('知道了', 'notice/detail', 'post', publicity.value ? '/api/v1/notices/{id}/confirm' : '/api/v1/notices/{id}/read', seen)
   shieldFromSecondTap()
   await panel
   goBack()
 }
 </script>
 <template>
-  <Screen v-if="notice && mine.length" title="公示" :who="who" :step="mine.length" :aloud="[ownHead, ...ownAloud.filter(Boolean)]">
+  <Screen v-if="notice && mine.length" title="公示" :who="who" :step="mine.length" :strip="strip" :aloud="[...withdrawnAloud, ownHead, ...ownAloud.filter(Boolean)]">
+    <view v-if="whyWithdrawn" class="above-own"><WithdrawnNote :title="notice.title" :why="whyWithdrawn" /></view>
+    <view v-if="isCorrectedSince" class="above-own">
+      <view class="ask">您提意见以后，公示改过了</view>
+      <view v-for="(line, i) in corrections" :key="i" class="paper small">{{ line }}</view>
+      <MarkdownText :text="notice.body" />
+    </view>
     <view class="ask">{{ ownHead }}</view>
-    <ObjectionCard v-for="o in mine" :key="o.id" :objection="o" :with-status="mine.length > 1" />
+    <ObjectionCard v-for="o in mine" :key="o.id" :objection="o" :with-status="mine.length > 1" :form-name="formName" />
     <button v-if="office" class="more" @click="dial(office.number)">{{ sayUrge(office.office) }} {{ office.number }}</button>
     <view v-else-if="mine.some((o) => o.overdue)" class="lead">可以到社区问一问。</view>
     <view class="paper">
@@ -95,11 +107,12 @@ async function know() {
     <ForwardButton v-if="isPublic" :link="link" />
     <template #foot><NextButton :after="id" /></template>
   </Screen>
-  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :aloud="[head, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sayText(notice.body), ...corrections]">
-    <view class="ask">{{ head }}</view>
+  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :strip="strip" :step="notice.version + notice.status" :aloud="whyWithdrawn ? withdrawnAloud : [head, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sayText(notice.body), ...corrections]">
+    <WithdrawnNote v-if="whyWithdrawn" :title="notice.title" :why="whyWithdrawn" />
+    <view v-else class="ask">{{ head }}</view>
     <view v-if="notice.issuer" class="lead small"><LineIcon name="landmark" />{{ notice.issuer }}</view>
     <view v-if="notice.reference" class="small">{{ notice.reference }}</view>
-    <view v-if="happening" class="paper strong text">{{ isMoved ? '时间改了：' : '' }}{{ happening }}</view>
+    <view v-if="happening && !whyWithdrawn" class="paper strong text">{{ isMoved ? '时间改了：' : '' }}{{ happening }}</view>
     <view v-if="reminder" class="paper strong text">{{ reminder }}</view>
     <view v-for="s in advised" :key="s.id" class="paper">
       <view class="strong">您的建议，{{ suggestionWord(s.status) }}</view>
@@ -109,14 +122,18 @@ async function know() {
         <view class="quote">{{ s.answer }}{{ sayCorrected(s) }}</view>
       </template>
     </view>
-    <MarkdownText :text="notice.body" />
-    <view v-for="(line, i) in corrections" :key="i" class="paper small">{{ line }}</view>
-    <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
-    <button v-for="(file, i) in notice.file_ids" :key="file" class="more" @click="openPaper(`/api/v1/notices/${id}/files/${file}`)">看附件{{ i + 1 }} ›</button>
+    <button v-if="whyWithdrawn" class="more" @click="go('text/index', { notice: id })">看原来写的 ›</button>
+    <template v-else>
+      <MarkdownText :text="notice.body" />
+      <view v-for="(line, i) in corrections" :key="i" class="paper small">{{ line }}</view>
+      <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
+      <button v-for="(file, i) in notice.file_ids" :key="file" class="more" @click="openPaper(`/api/v1/notices/${id}/files/${file}`)">看附件{{ i + 1 }} ›</button>
+    </template>
     <button v-if="publicity && hasSpoken" class="more" @click="object">我有意见 ›</button>
     <ForwardButton v-if="isPublic" :link="link" />
     <template #foot>
       <NextButton v-if="hasSpoken" :after="id" />
+      <button v-else-if="whyWithdrawn" class="do" @click="goBack">知道了</button>
       <view v-else-if="publicity" class="pair">
         <button class="do calm" data-eventsync="true" @click="know">知道了</button>
         <button class="do calm" @click="object">我有意见</button>
@@ -127,5 +144,6 @@ async function know() {
   <Opening v-else title="公告" :failed="failed" @again="show" />
 </template>
 <style>
+.above-own { margin-bottom: 24px; }
 .answered { margin-top: 14px; }
 </style>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// What somebody does not agree with. Owners object; tenants and family suggest.
-import { computed, onUnmounted, ref } from 'vue'
+// What somebody does not agree with. The server files it as an objection or as a suggestion.
+import { onUnmounted, ref } from 'vue'
 import { call } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
@@ -9,41 +9,42 @@ import { replaceBy } from '../../platform/navigate'
 import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { usePictures } from '../../use/files'
+import { useKeptText } from '../../use/keptText'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 
 const id = ref('')
-const text = ref('')
+const name = (): string => 'objection.' + id.value
+const text = useKeptText(name)
 const { pictures, ids, pending, failed, take, send, remove, clear } = usePictures(3)
 onUnmounted(clear)
-const me = useQuery(() => 'me', () => call('get', '/api/v1/me', {}))
 // Only an objection carries pictures.
-const isOwner = computed(() => me.data.value?.bindings.some((b) => b.relation === 'owner' && b.status === 'verified'))
-const { running, refused, noNetwork, held, submit, again } = useWrite(() => 'objection.' + id.value, () =>
+const { data: notice, show } = useQuery(
+  () => 'notice.' + id.value,
+  () => call('get', '/api/v1/notices/{id}', { path: { id: id.value } }),
+)
+const { running, refused, noNetwork, held, submit, again } = useWrite(name, () =>
   replaceBy('notice/detail', { id: id.value }),
 )
 onPageLoad((q) => {
   id.value = q.id ?? ''
-  me.show()
+  show()
   learnNews()
 })
 function handIn() {
   if (!text.value.trim() || running.value || pending.value) return
   askForNews('objection')
-  const path = { id: id.value }
-  const words = '您的意见'
-  if (isOwner.value)
-    submit(words, 'notice/object', 'post', '/api/v1/notices/{id}/objections', { path, body: { text: text.value, file_ids: ids.value } })
-  else submit(words, 'notice/object', 'post', '/api/v1/notices/{id}/suggestions', { path, body: { text: text.value } })
+  const body = { text: text.value, file_ids: ids.value, or_suggest: true }
+  submit('您的意见', 'notice/object', 'post', '/api/v1/notices/{id}/objections', { path: { id: id.value }, body })
 }
 </script>
 <template>
   <NotHandedIn v-if="held" title="提意见" who="公示" :words="held.words" :no-network="noNetwork" @again="again" />
   <Screen v-else title="提意见" who="公示" :aloud="['您不同意哪一点？', '社区要查看、答复，有了答复' + sayHowTold('objection') + '。您的话可能公开，不写是谁提的。']">
     <view class="ask">您不同意哪一点？</view>
-    <view class="field"><textarea v-model="text" class="input words" aria-label="您不同意哪一点" :maxlength="500" /></view>
+    <view class="field"><textarea v-model="text" class="input words" aria-label="您不同意哪一点" :maxlength="2000" /></view>
     <Pictures :pictures="pictures" :most="3" @take="take" @send="send" @remove="remove" />
-    <button v-if="isOwner && !pictures.length" class="do calm snap" @click="take">拍张照片</button>
+    <button v-if="notice?.may_object && !pictures.length" class="do calm snap" @click="take">拍张照片</button>
     <view class="lead">社区要查看、答复，有了答复{{ sayHowTold('objection') }}。您的话可能公开，不写是谁提的。</view>
     <template #foot>
       <view v-if="refused" class="say now">{{ refused }}</view>

@@ -8,6 +8,7 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { goBack } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
+import { useKeptText } from '../../use/keptText'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { sayCorrected } from '../../words/dates'
@@ -17,16 +18,14 @@ import { sayStale } from '../../words/stale'
 const question = '您有什么建议？'
 const id = ref('')
 const writing = ref(false)
-const text = ref('')
+const name = (): string => 'suggestion.' + id.value
+const text = useKeptText(name)
 const { data, at, failed, show } = useQuery(() => 'suggestions.' + id.value, load)
 const write = reactive(
-  useWrite(
-    () => 'suggestion.' + id.value,
-    () => {
-      writing.value = false
-      text.value = ''
-    },
-  ),
+  useWrite(name, () => {
+    writing.value = false
+    text.value = ''
+  }),
 )
 const head = computed(() => (data.value?.items.length ? '大家的建议，社区的答复' : '还没有答复过的建议'))
 
@@ -68,7 +67,7 @@ onPageLoad((params) => {
     @send="send"
   >
     <view class="ask">{{ question }}</view>
-    <view class="field"><textarea v-model="text" class="input words" :aria-label="question" :maxlength="500" /></view>
+    <view class="field"><textarea v-model="text" class="input words" :aria-label="question" :maxlength="2000" /></view>
     <view class="lead">社区答复以后，邻居能看到建议，看不到是谁提的。</view>
   </FormScreen>
   <Screen

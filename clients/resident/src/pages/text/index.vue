@@ -7,18 +7,20 @@ import MarkdownText from '../../parts/MarkdownText.vue'
 import NoticeHtml from '../../parts/NoticeHtml.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
+import WithdrawnNote from '../../parts/WithdrawnNote.vue'
 import { goBack } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
+import { useCheckedQuery } from '../../use/checkedQuery'
 import { openPaper } from '../../use/files'
-import { useQuery } from '../../use/query'
 import { hasTable, sayText } from '../../words/markdown'
+import { sayWhyWithdrawn, withdrawnHead } from '../../words/notice'
 import { sayPage } from '../../words/noticeHtml'
 import { phrases } from '../../words/plain'
 
 const which = ref<{ motion?: string; question?: string; notice?: string }>({})
-const { data, failed, show } = useQuery(() => 'text.' + Object.values(which.value).join(), read)
+const { data, failed, strip, show } = useCheckedQuery(() => 'text.' + Object.values(which.value).join(), read)
 
-async function read(): Promise<{ who: string; title: string; reference?: string; text: string; html?: string; files: string[] }> {
+async function read(): Promise<{ who: string; title: string; reference?: string; text: string; html?: string; files: string[]; whyWithdrawn?: string }> {
   if (which.value.motion) {
     const m = await call('get', '/api/v1/public/motions/{id}', { path: { id: which.value.motion } })
     const part = listQuestions(m).find((q) => q.id === which.value.question) ?? m
@@ -32,12 +34,16 @@ async function read(): Promise<{ who: string; title: string; reference?: string;
   const n = await call('get', '/api/v1/notices/{id}', { path: { id } }).catch((e) => {
     if (!(e instanceof Refused)) throw e
   })
-  if (!n) {
-    const posted = await call('get', '/api/v1/public/notices/{id}', { path: { id } }) // for whoever stands before its sheet
+  if (!n) { // for whoever stands before its sheet
+    const posted = await call('get', '/api/v1/public/notices/{id}', { path: { id } }).catch((e) => {
+      if (e instanceof Refused && e.code === 'notice_not_published') return e
+      throw e
+    })
+    if (posted instanceof Refused) return { who: '', title: '', text: '', files: [], whyWithdrawn: posted.message }
     return { who: posted.issuer ?? posted.audience, title: posted.title, reference: posted.reference, text: sayPage(posted.html).join('\n'), html: posted.html, files: [] }
   }
   const files = n.file_ids.map((file) => `/api/v1/notices/${id}/files/${file}`)
-  return { who: n.issuer ?? n.audience.label ?? '', title: n.title, reference: n.reference, text: n.body, html: hasTable(n.body) ? undefined : n.html, files }
+  return { who: n.issuer ?? n.audience.label ?? '', title: n.title, reference: n.reference, text: n.body, html: hasTable(n.body) ? undefined : n.html, files, whyWithdrawn: sayWhyWithdrawn(n) }
 }
 onPageLoad((q) => {
   which.value = { motion: q.motion, question: q.question, notice: q.notice }
@@ -46,8 +52,12 @@ onPageLoad((q) => {
 </script>
 <template>
   <Opening v-if="!data" title="全文" :failed="failed" @again="show" />
-  <Screen v-else title="全文" :who="data.who || ' '" :aloud="[data.title, ...sayText(data.text)]">
-    <view class="ask phrased">{{ phrases(data.title) }}</view>
+  <Screen v-else title="全文" :who="data.who || ' '" :strip="strip" :aloud="data.whyWithdrawn ? [withdrawnHead, data.title, data.whyWithdrawn] : [data.title, ...sayText(data.text)]">
+    <template v-if="data.whyWithdrawn">
+      <WithdrawnNote :title="data.title" :why="data.whyWithdrawn" />
+      <view v-if="data.text" class="lead strong">下面是原来写的，不算数了：</view>
+    </template>
+    <view v-else class="ask phrased">{{ phrases(data.title) }}</view>
     <view v-if="data.reference" class="small">{{ data.reference }}</view>
     <NoticeHtml v-if="data.html" :html="data.html" />
     <MarkdownText v-else :text="data.text" />
