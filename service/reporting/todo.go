@@ -74,14 +74,14 @@ WHERE e.area_code BETWEEN @area AND %s GROUP BY e.id, e.name, b.label, b.sort_ke
 ORDER BY e.name, e.id, b.sort_key`
 	homes = "SELECT e.id AS estate_id, e.name AS estate, b.label AS building, COUNT(*) AS count, 0 AS overdue "
 
-	objectionsOpen = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id, COALESCE(e.name, '') AS estate,
-COALESCE(b.label, '') AS building, COUNT(*) AS count,
+	objectionsOpen = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id,
+COALESCE(e.name, n.audience_label) AS estate, COALESCE(b.label, '') AS building, COUNT(*) AS count,
 SUM(CASE WHEN x.due_on < @today THEN 1 ELSE 0 END) AS overdue
 FROM objections x JOIN notices n ON n.id = x.notice_id LEFT JOIN properties p ON p.id = x.property_id
 LEFT JOIN buildings b ON b.id = p.building_id
 LEFT JOIN estates e ON e.id = p.estate_id
 WHERE n.area_code BETWEEN @area AND x.status NOT IN ('settled', 'withdrawn', 'unsettled')
-GROUP BY n.id, n.title, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, n.id, b.sort_key`
+GROUP BY n.id, n.title, n.audience_label, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, n.id, b.sort_key`
 	suggestionsOpen = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, COUNT(*) AS count
 FROM notices n CROSS JOIN suggestions x ON x.notice_id = n.id WHERE n.area_code BETWEEN @area AND x.status = 'open'
 GROUP BY n.id, n.title, n.audience_label ORDER BY n.audience_label, n.id`
