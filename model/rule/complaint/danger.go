@@ -92,11 +92,22 @@ func (r *reading) findPresent(t *term) []span {
 		if t.weight == hintWeight && !m.readsLikeDanger() {
 			continue
 		}
-		if m.isPresent() {
+		if m.hasSigns(t) && m.isPresent() {
 			return places
 		}
 	}
 	return nil
+}
+
+// hasSigns reports whether the clauses around a mention state all the further signs that the rule t needs, and no other
+// cause of them. In 厨房有股气味，头晕 no clause is a danger alone.
+func (m mention) hasSigns(t *term) bool {
+	around := span{m.state.start - frameReach, m.state.end + frameReach}
+	isStated := func(list int) bool {
+		return slices.ContainsFunc(m.within(list, around), func(p span) bool { return m.newMention(m.kind, p).isPresent() })
+	}
+	isLacking := func(list int) bool { return !isStated(list) }
+	return !slices.ContainsFunc(t.signs, isLacking) && !slices.ContainsFunc(t.rivals, isStated)
 }
 
 func (m mention) isPresent() bool {

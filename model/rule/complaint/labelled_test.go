@@ -59,7 +59,7 @@ func TestLettersAreReadByCauseAndRequest(t *testing.T) {
 }
 
 func TestADangerIsAThingAndItsState(t *testing.T) {
-	for _, l := range readLetters(t, "variations") {
+	for _, l := range slices.Concat(readLetters(t, "variations"), readLetters(t, "signs")) {
 		if first, right := l.judge(); !right || first.Danger != l.danger {
 			t.Errorf("%+v: got %+v", l, first)
 		}
@@ -101,7 +101,7 @@ func TestAPresentDangerIsRaisedBesideADismissedOne(t *testing.T) {
 func TestADangerIsRaisedAsASideRemarkInACalmLetter(t *testing.T) {
 	const before = "我们小区的物业费去年涨了两回，公共收益从来不公示，停车收费也没有依据"
 	const after = "请问业主能不能申请审计，多收的钱可不可以退，需要到哪个窗口办理？"
-	for _, l := range slices.Concat(readLetters(t, "variations"), readLetters(t, "tuning")) {
+	for _, l := range slices.Concat(readLetters(t, "variations"), readLetters(t, "tuning"), readLetters(t, "signs")) {
 		for _, stop := range []string{"，", "。"} {
 			text := before + stop + strings.TrimSuffix(l.text, "。") + stop + after
 			if first, _ := (labelled{text: text}).judge(); l.danger != "" && first.Danger == "" {

@@ -12,10 +12,13 @@ import (
 //   - needs: a word of each list must occur, and these words must be close together.
 //   - without: a word of any list cancels a match in the same clause or, for a category, the same sentence.
 //   - topics: a word of each list must occur somewhere in the text.
+//   - signs: for a danger, a word of each list must be stated nearby, in any clause.
+//   - rivals: for a danger, a word of any list that is stated nearby explains the signs, and cancels the match.
 type term struct {
 	code                   string
 	weight                 int
 	needs, without, topics []int
+	signs, rivals          []int
 }
 
 // word is a node in the trie that holds a lexicon's keywords, one character per level. Its text is the keyword that
@@ -107,10 +110,22 @@ func (l *lexicon) addTerms(words []string) error {
 	if err != nil {
 		return fmt.Errorf("weight of %s: %w", words[0], err)
 	}
+	t := term{code: words[0], weight: weight}
+	for _, condition := range head[1:] {
+		switch {
+		case strings.HasPrefix(condition, "~"):
+			t.signs = append(t.signs, l.numberList(condition[1:]))
+		case strings.HasPrefix(condition, "!"):
+			t.rivals = append(t.rivals, l.numberList(condition[1:]))
+		default:
+			t.topics = append(t.topics, l.numberList(condition))
+		}
+	}
 	for _, written := range words[2:] {
 		parts := strings.Split(written, "-")
-		l.terms = append(l.terms, term{code: words[0], weight: weight, topics: l.numberLists(head[1:]),
-			needs: l.numberLists(strings.Split(parts[0], "+")), without: l.numberLists(parts[1:])})
+		t.needs = l.numberLists(strings.Split(parts[0], "+"))
+		t.without = l.numberLists(parts[1:])
+		l.terms = append(l.terms, t)
 	}
 	return nil
 }

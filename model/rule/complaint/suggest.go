@@ -73,7 +73,7 @@ func SuggestCategories(text string, day quantity.Date) []Match {
 }
 
 func readLetter(text string, day quantity.Date) *passage {
-	l := readPassage(text)
+	l := readPassage(respelling.Replace(text))
 	l.written = day.Start()
 	return l
 }
