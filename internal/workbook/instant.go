@@ -12,13 +12,18 @@ import (
 var (
 	instantForm = regexp.MustCompile(`^(\d{4})(?:[-/.年](\d{1,2})[-/.月](\d{1,2})|(\d{2})(\d{2}))日?(?: ?星期.| ` +
 		`?周.)?(?:[ ,t]+(.*)|([^0-9 ].*|\d{2}:?\d{2}:?\d{2}|\d{1,2}[时点].*))?$`)
-	clockForm = regexp.MustCompile(`^(上午|早上|凌晨|中午|下午|晚上|am|` +
-		`pm)?(\d{1,2})(?:[:时点](\d{1,2})?)?(?:[:分](\d{1,2}))?(?:\.\d+)?秒?分?(am|pm)?(z|[-+]\d\d:?\d\d)?$`)
+	clockForm = regexp.MustCompile(`^(上午|早[上晨]?|清晨|凌晨|中午|下午|傍晚|晚[上间]?|夜[里间晚]?|[半深午]夜|am|pm)?` +
+		`(\d{1,2})(?:[:时点](\d{1,2})?)?(?:[:分](\d{1,2}))?(?:\.\d+)?秒?分?(am|pm)?(z|[-+]\d\d:?\d\d)?$`)
+	// spokenClock writes the words of a spoken time, such as 十二点半, as clockForm reads them.
+	spokenClock = strings.NewReplacer(strings.Fields(`二十四点 24点 十二点 12点 十一点 11点 十点 10点 九点 9点 八点 8点 七点 7点
+		六点 6点 五点 5点 四点 4点 三点 3点 两点 2点 二点 2点 一点 1点 零点 0点 零时 0时 半夜 半夜 半 30`)...)
 )
 
 // Instant parses the cell as a date and time, in the given time zone unless the text names another. It accepts an Excel
 // date, and text with dashes, dots, slashes, 年月日, T, 上午 and 下午. Without a time of day, it returns the start of the day,
 // and the second result is true. The last result is false if the cell holds no date.
+//
+// 晚上12点 and 24:00 are the last second of their day, so that a deadline is due on the day that it names.
 func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	fields := strings.Fields(c.Text)
 	for i, field := range fields {
@@ -44,21 +49,38 @@ func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	if len(rest) == 6 && strings.Trim(rest, "0123456789") == "" {
 		rest = rest[:2] + ":" + rest[2:4] + ":" + rest[4:]
 	}
-	clock := clockForm.FindStringSubmatch(rest)
+	clock := clockForm.FindStringSubmatch(spokenClock.Replace(strings.TrimRight(rest, "整钟")))
 	if clock == nil {
 		return time.Time{}, false, false
 	}
 	hour, minute, second := parseNumber(clock[2]), parseNumber(clock[3]), parseNumber(clock[4])
-	switch half := clock[1] + clock[5]; {
-	case hour < 12 && (half == "下午" || half == "晚上" || half == "pm" || half == "中午" && hour < 11):
-		hour += 12
-	case hour == 12 && (half == "am" || half == "凌晨"):
-		hour = 0
-	}
-	if hour > 23 || minute > 59 || second > 59 {
+	isPastEnd := hour == 24 && minute+second > 0
+	if hour > 24 || minute > 59 || second > 59 || isPastEnd {
 		return time.Time{}, false, false
 	}
+	hour = countHours(hour, clock[1]+clock[5])
+	if hour == 24 && minute+second == 0 {
+		second = -1
+	}
 	return time.Date(year, time.Month(month), date, hour, minute, second, 0, zoneNamed(clock[6], zone)), false, true
+}
+
+// countHours returns the hours since the start of the day, for an hour that is written with a part of the day such as
+// 下午. A night belongs to the day on which it begins, so 晚上1点 is hour 25, while 凌晨1点 is hour 1.
+func countHours(hour int, part string) int {
+	isNight := strings.HasPrefix(part, "晚") || strings.Contains(part, "夜")
+	isAfternoon := part == "下午" || part == "傍晚" || part == "pm"
+	switch {
+	case hour > 12:
+		return hour
+	case hour == 12 && (part == "am" || part == "凌晨"):
+		return 0
+	case isNight && hour%12 < 5, strings.Contains(part, "夜") && hour == 5:
+		return 24 + hour%12
+	case isNight, isAfternoon, part == "中午" && hour < 11:
+		return 12 + hour%12
+	}
+	return hour
 }
 
 // zoneNamed parses a time zone written as z, +08:00 or +0800. For an empty name it returns the given default zone.
