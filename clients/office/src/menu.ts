@@ -26,7 +26,7 @@ const ENTRIES: Entry[] = [
   { path: '/projects', words: '改造项目', icon: 'hard-hat', right: 'projects.read', isOfEstate: true },
   { path: '/overview', words: '总览', icon: 'chart-column', right: 'overview.read', role: 'county' },
   { path: '/assessments', words: '考核与督查', icon: 'clipboard-check', right: 'assessments.read' },
-  { path: '/exports', words: '导出', icon: 'download', right: 'exports.run' },
+  { path: '/exports', words: '导出', icon: 'download', right: 'reports.export' },
   { path: '/system', words: '系统状态', icon: 'activity', right: 'system.manage' },
   { path: '/settings', words: '设置', icon: 'settings', right: 'complaints.routing', orRight: 'registry.edit' },
   { path: '/areas', words: '辖区', icon: 'map', right: 'areas.manage' },

@@ -80,11 +80,11 @@ const importing = ref(false)
   <PageHead title="投诉" :class="{ 'on-case': id }">
     <template #crumb><RouterLink v-if="id" class="phone-only button back" :to="{ path: '/complaints', query: address }">‹ 返回清单</RouterLink></template>
     <button v-if="may('complaints.conduct')" @click="importing = true">导入 12345 工单</button>
-    <MenuButton words="更多">
+    <MenuButton v-if="may('complaints.conduct') || may('complaints.figures')" words="更多">
       <button v-if="may('complaints.conduct')" @click="assigning = true">批量派单</button>
       <RouterLink v-if="may('complaints.figures')" class="button" to="/complaints/statistics">统计</RouterLink>
       <RouterLink v-if="may('complaints.conduct')" class="button" to="/complaints/alerts">预警与督办</RouterLink>
-      <DownloadButton name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
+      <DownloadButton v-if="may('complaints.conduct')" name="投诉清单.xlsx" :load="loadTable">下载当前清单</DownloadButton>
     </MenuButton>
     <RouterLink v-if="may('complaints.file')" class="button" :class="{ go: cases.data.value && !opened }" to="/complaints/new">代居民登记</RouterLink>
   </PageHead>

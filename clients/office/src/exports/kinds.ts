@@ -7,7 +7,7 @@ export const KINDS: Record<Kind, { right: string; of?: 'estate' | 'motion' | 'su
   roster: { right: 'registry.read', of: 'estate' },
   estate_file: { right: 'dossier.export', of: 'estate' },
   voters: { right: 'voters.read', of: 'motion' },
-  complaints: { right: 'complaints.read' },
+  complaints: { right: 'complaints.conduct' },
   ledger: { right: 'funds.read' },
   survey: { right: 'surveys.export', of: 'survey' },
 }
