@@ -82,6 +82,8 @@ var releasedNames = map[string]string{
 	"WaitingDecisionResult":      "WaitingDecided",
 	"WaitingListDecisionResult":  "WaitingListDecided",
 	"WaitingOpenMatter":          "WaitingConcern",
+
+	"ResidentPost-complaintsRequest": "Post-complaintsRequest",
 }
 
 // nameSchema returns the OpenAPI schema name of a type. For the packages in bodyPackages it adds the package name as a

@@ -338,8 +338,8 @@ const (
 	StepCoAnswer   complaint.Step = "co-answer"
 	StepNote       complaint.Step = "note"      // 督办意见
 	StepRecomputed complaint.Step = "recompute" // deadlines were recalculated after a calendar correction
-	StepJoined     complaint.Step = "join"
-	StepAbsorbed   complaint.Step = "absorb" // another case was merged into this one
+	StepJoined     complaint.Step = "join"      // a neighbour's report (我也遇到) was merged into this case
+	StepAbsorbed   complaint.Step = "absorb"    // another case was merged into this one
 
 	StepMarkDanger  complaint.Step = "mark-danger"
 	StepClearDanger complaint.Step = "lift-danger"

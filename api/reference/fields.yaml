@@ -730,6 +730,8 @@ schemas:
     provisional: 当年的节假日安排未公布，期限为暂定
     overdue: 是否逾期
     overdue_words: 列表中：逾期多久，按工作日算，险情按小时算
+    me_too: 也遇到这件事的邻居人数
+    me_too_text: 工作人员的列表中：邻居最近所写的话
     answered_at: 答复时间
     danger_at: 提交后才认定为险情的时间
     emergency_numbers: 有险情时应立即拨打的电话；只有录音或照片的也会给出

@@ -45,7 +45,7 @@ func (h *handlers) registerComplaints(a *api.API) {
 	api.Handle(a, mine(message), h.addCaseMessage)
 	api.Handle(a, getRoute("/streets", tag, "the streets, for a report outside every estate"), h.listStreets)
 	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag,
-		"join a neighbour's case, and be notified of its answer")
+		"join a neighbour's case, with or without a report, and be notified of its answer")
 	join.Detached = true
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Complaints.CheckJoinable(ctx, param("id"))
@@ -101,23 +101,35 @@ func (h *handlers) suggestCategory(ctx context.Context, in *struct {
 	return api.Answer(body), nil
 }
 
+// ReportBody is what a resident reports, in a new case or when she joins a neighbour's.
+type ReportBody struct {
+	Text           string       `json:"text,omitempty" maxLength:"2000" doc:"the text of the report; may be omitted if a voice note or a picture is attached"`
+	Place          string       `json:"place,omitempty" maxLength:"200"`
+	Files          []string     `json:"file_ids,omitempty" maxItems:"9" doc:"the ids of the attached pictures"`
+	Voice          string       `json:"voice_id,omitempty" maxLength:"64" doc:"the id of a voice note, which is stored in addition to text"`
+	Contact        string       `json:"contact,omitempty" enum:"@contact" default:"none" doc:"how departments may contact the reporter; with none, they do not learn who filed the case"`
+	Danger         model.Danger `json:"danger,omitempty" enum:"@danger"`
+	Phone          string       `json:"phone,omitempty" maxLength:"40" doc:"if contact is phone: the number to call; if omitted, the account's number is used"`
+	Secret         bool         `json:"secret,omitempty" doc:"true asks for secrecy (保密): departments get no name, number or door of the reporter, whatever contact says. The text may ask for it too"`
+	AboutCommunity bool         `json:"about_community,omitempty" doc:"true marks the case as being about the community office. The case is then secret, also from the community, which does not answer it"`
+}
+
+func (b ReportBody) toFiling() complaints.Filing {
+	return complaints.Filing{
+		Kind: model.Complaining, Channel: model.ByMiniProgram, Words: b.Text, Place: b.Place, Files: b.Files,
+		Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", Phone: b.Phone, Secret: b.Secret,
+		AboutCommunity: b.AboutCommunity,
+	}
+}
+
 func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	Body struct {
-		Text     string         `json:"text,omitempty" maxLength:"2000" doc:"the text of the report; may be omitted if a voice note or a picture is attached"`
+		ReportBody
 		Kind     model.CaseKind `json:"kind,omitempty" enum:"@complaint_kind" default:"complaint"`
 		Category string         `json:"category,omitempty" maxLength:"40" doc:"the code of the case's category; if omitted, the category is inferred from text"`
 		EstateID string         `json:"estate_id,omitempty" maxLength:"64"`
-		Place    string         `json:"place,omitempty" maxLength:"200"`
-		Files    []string       `json:"file_ids,omitempty" maxItems:"9" doc:"the ids of the attached pictures"`
-		Voice    string         `json:"voice_id,omitempty" maxLength:"64" doc:"the id of a voice note, which is stored in addition to text"`
-		Contact  string         `json:"contact,omitempty" enum:"@contact" default:"none" doc:"how departments may contact the reporter; with none, they do not learn who filed the case"`
-		Danger   model.Danger   `json:"danger,omitempty" enum:"@danger"`
 		NoDanger bool           `json:"no_danger,omitempty" doc:"true states that the resident was asked and says that nobody is in danger now; ignored if danger is given"`
 		Street   string         `json:"street_code,omitempty" maxLength:"12" doc:"the code of the street, used if estate_id is omitted. If both are omitted, the case goes to the estate or street of the caller's homes, or else to the first street"`
-		Phone    string         `json:"phone,omitempty" maxLength:"40" doc:"if contact is phone: the number to call; if omitted, the account's number is used"`
-
-		Secret         bool `json:"secret,omitempty" doc:"true asks for secrecy (保密): departments get no name, number or door of the reporter, whatever contact says. The text may ask for it too"`
-		AboutCommunity bool `json:"about_community,omitempty" doc:"true marks the case as being about the community office. The case is then secret, also from the community, which does not answer it"`
 
 		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"the id of the lift plan to which an owner objects. The case is filed as a dispute with the owner's name and home, regardless of category, place and contact"`
 		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id or survey_id: the id of the caller's home for which the objection is made"`
@@ -127,12 +139,16 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
-	filed, err := h.fileCase(ctx, b.PropertyID, complaints.Filing{
-		Kind: b.Kind, Channel: model.ByMiniProgram, Words: b.Text, Category: b.Category, EstateID: b.EstateID,
-		Place: b.Place, Street: b.Street, Phone: b.Phone, NoDanger: b.NoDanger, AboutCommunity: b.AboutCommunity,
-		Files: b.Files, Voice: b.Voice, Danger: b.Danger, SharePhone: b.Contact == "phone", LiftPlanID: b.LiftPlanID,
-		OutsideRecordID: b.OutsideRecordID, SurveyID: b.SurveyID, Secret: b.Secret,
-	})
+	f := b.toFiling()
+	f.Kind = b.Kind
+	f.Category = b.Category
+	f.EstateID = b.EstateID
+	f.Street = b.Street
+	f.NoDanger = b.NoDanger
+	f.LiftPlanID = b.LiftPlanID
+	f.OutsideRecordID = b.OutsideRecordID
+	f.SurveyID = b.SurveyID
+	filed, err := h.fileCase(ctx, b.PropertyID, f)
 	if err != nil {
 		return nil, err
 	}
@@ -273,12 +289,13 @@ func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.
 }
 
 type joinedBody struct {
-	Joined int64 `json:"me_too"`
+	Joined int64               `json:"me_too"`
+	Own    *casebody.FiledBody `json:"case,omitempty" doc:"the caller's own case, made of the text and files; it is merged into the joined one, unless that is closed or the report is about the community"`
 }
 
 type joiningBody struct {
-	_      struct{}     `additionalProperties:"true"`
-	Danger model.Danger `json:"danger,omitempty" enum:"@danger" doc:"the kind of danger that the resident reports; giving one marks the case as a danger (险情)"`
+	_ struct{} `additionalProperties:"true"`
+	ReportBody
 }
 
 func (h *handlers) meToo(ctx context.Context, in *struct {
@@ -288,9 +305,13 @@ func (h *handlers) meToo(ctx context.Context, in *struct {
 	if in.Body == nil {
 		in.Body = &joiningBody{}
 	}
-	n, err := h.Complaints.JoinCase(ctx, api.Caller(ctx), in.ID, in.Body.Danger)
+	joining, err := h.Complaints.JoinCase(ctx, api.Caller(ctx), in.ID, in.Body.toFiling())
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(joinedBody{n}), nil
+	body := joinedBody{Joined: joining.Count}
+	if joining.Own != nil {
+		body.Own = new(casebody.FiledCase(*joining.Own, h.Complaints.Now()))
+	}
+	return api.Answer(body), nil
 }

@@ -399,10 +399,21 @@ func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) e
 				Urgent: c.Danger != model.NoDanger})
 		}
 		if c.AsksForRating(h.Complaints.Now()) {
-			body.Waiting = append(body.Waiting, taskBody{Type: "complaint", ID: c.ID, Do: "rate", Title: c.Gist})
+			body.Waiting = append(body.Waiting, newRatingTask(c, cases))
 		}
 	}
 	return err
+}
+
+// newRatingTask asks whether the case c is done. If one of the resident's own cases is merged into c, it asks about
+// that one, in her words.
+func newRatingTask(c complaints.ListedCase, cases []complaints.ListedCase) taskBody {
+	for _, own := range cases {
+		if own.ID == c.OwnCaseID {
+			return taskBody{Type: "complaint", ID: own.ID, Do: "rate", Title: own.Gist}
+		}
+	}
+	return taskBody{Type: "complaint", ID: c.ID, Do: "rate", Title: c.Gist}
 }
 
 func newRecentCase(c complaints.ListedCase) recentCase {

@@ -109,5 +109,7 @@ func applyDuty(m *accountbody.MessageBody, steps []nextStep) {
 		}
 	case slices.Contains(newsWithRequest, m.Kind):
 		m.Asks = false
+	case m.Asks && m.About.Type == "complaint": // The case may have been reopened or archived since it asked.
+		m.Asks = slices.ContainsFunc(steps, func(step nextStep) bool { return step.TargetID == m.About.ID })
 	}
 }

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
@@ -14,6 +16,7 @@ import (
 // the case, so that later changes to the category do not affect it.
 func (d *runningStep) assignCase() error {
 	c := d.c
+	dueBefore := c.DueAt
 	if err := d.editOutward(); err != nil {
 		return err
 	}
@@ -31,8 +34,9 @@ func (d *runningStep) assignCase() error {
 		return err
 	}
 	if d.act.Complex && c.Danger == model.NoDanger {
-		c.ResolveDays = category.ComplexDays
-		setDeadlines(c, d.cal)
+		if err := d.applyComplexTerm(category, dueBefore); err != nil {
+			return err
+		}
 	}
 	receipt := term.OfficeHours{Closes: c.Closes}
 	contact, back := d.cal.Deadline(d.at, category.ContactDays, receipt).At.UTC(),
@@ -43,6 +47,33 @@ func (d *runningStep) assignCase() error {
 	d.step.Detail += "由" + c.DepartmentName + "办理，" + c.Promise
 	d.step.DepartmentCode, d.step.DepartmentName = c.DepartmentCode, c.DepartmentName
 	return d.insertHandlers(helpers)
+}
+
+// applyComplexTerm gives the case its category's time limit for complex cases (复杂事项期限). It refuses once the deadline
+// dueBefore has passed, or a late case would be in time again.
+func (d *runningStep) applyComplexTerm(category model.Category, dueBefore time.Time) error {
+	c := d.c
+	if d.at.After(dueBefore) {
+		return fault.InvalidField("body.complex", "这件诉求已经超期，不能再改按复杂事项期限办理")
+	}
+	c.ResolveDays = max(c.ResolveDays, category.ComplexDays)
+	renewTerm(c, d.at, d.cal)
+	d.isProlonged = c.DueAt.After(dueBefore)
+	if d.isProlonged {
+		d.step.Detail += "属复杂事项，"
+	}
+	return nil
+}
+
+// findComplexDays returns the time limit for complex cases in working days, or 0 if assigning the case now could not
+// move its deadline: it is overdue, has that limit already, or has a deadline that does not come from its category.
+func findComplexDays(c *model.Complaint, category model.Category, now time.Time) int {
+	_, mayAssign := c.Facts().Next(complaint.Assign, now)
+	hasOtherDeadline := c.Danger != model.NoDanger || c.CentreDueAt != nil || c.HasConcernTerm || c.MergedDueAt != nil
+	if !mayAssign || hasOtherDeadline || c.Overdue(now) || category.ComplexDays <= c.ResolveDays {
+		return 0
+	}
+	return category.ComplexDays
 }
 
 // chooseLead sets the lead department (主办) of an assignment and returns the codes of the co-handlers (协办).

@@ -87,7 +87,8 @@ type Filing struct {
 
 	VoteClosesAt *time.Time // when the running vote on the lift closes; nil if there is none
 
-	remark *Remark // see FileRemark
+	remark *Remark          // see FileRemark
+	host   *model.Complaint // the neighbour's case into which the report is merged; see JoinCase
 }
 
 // Filed is a newly filed case, with the emergency numbers that the reporter should call at once.
@@ -99,26 +100,29 @@ type Filed struct {
 	CategoryName, Estate string // display names, as in the list of cases
 }
 
+// AwaitsCheck reports whether the report has no words, so that a clerk must listen to it or look at it (待听、待看). Unlike
+// the case's own method, it includes a report that was filed into a neighbour's case.
+func (f Filed) AwaitsCheck() bool {
+	return f.Case.Unchecked.Count > 0 && f.Case.Danger == model.NoDanger
+}
+
 // FileCase files a new case (诉求), sets its deadlines and proposes the responsible department from its category.
 func (s *Service) FileCase(ctx context.Context, caller model.Caller, f Filing) (Filed, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) {
-		filed, err := s.fileCase(ctx, tx, caller, f)
-		c := &filed.Case
-		if err != nil || c.ResidentID == "" || cmp.Or(c.Danger, c.SuspectedDanger) == model.NoDanger {
-			return filed, err
-		}
-		return filed, s.DangerReported(tx, c.ResidentID, c.EstateID)
-	})
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (Filed, error) { return s.fileAndAlert(ctx, tx, caller, f) })
+}
+
+// fileAndAlert files a case, and runs the hook DangerReported if it applies.
+func (s *Service) fileAndAlert(ctx context.Context, tx *gorm.DB, caller model.Caller, f Filing) (Filed, error) {
+	filed, err := s.fileCase(ctx, tx, caller, f)
+	c := &filed.Case
+	if err != nil || c.ResidentID == "" || cmp.Or(c.Danger, c.SuspectedDanger) == model.NoDanger {
+		return filed, err
+	}
+	return filed, s.DangerReported(tx, c.ResidentID, c.EstateID)
 }
 
 func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller, f Filing) (Filed, error) {
-	switch {
-	case strings.TrimSpace(f.Words) != "":
-	case f.Voice != "":
-		f.Words = voiceOnlyText
-	case len(f.Files) > 0:
-		f.Words = pictureOnlyText
-	}
+	f.Words = f.textOrPlaceholder()
 	if err := checkWords(f.Words); err != nil {
 		return Filed{}, err
 	}
@@ -145,6 +149,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err != nil {
 		return Filed{}, err
 	}
+	f.fileIntoHost(c, r)
 	if err := r.routeCase(c, f, estate); err != nil {
 		return Filed{}, err
 	}
@@ -164,8 +169,10 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	c.FirstDueAt = c.DueAt
 	c.FiledDanger = c.Danger
 	if isUrgent(c) {
-		scheduleRobot(c, s.Now())
 		c.DangerAsked = caller.Kind == model.ResidentSession
+	}
+	if isUrgent(c) && f.host == nil { // Otherwise the host takes over the danger.
+		scheduleRobot(c, s.Now())
 		c.DangerLowerable = c.DangerAsked && mayBePast(f.Danger, f.Words, now)
 	}
 	attached, err := s.attachFiles(tx, caller, FilesOf(c.ID), f)
@@ -188,7 +195,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		return Filed{}, err
 	}
 	filed := newFiled(c, r, estate)
-	filed.Numbers, err = listNumbersToCall(tx, c.AreaCode, c.Danger, c.AwaitsCheck())
+	filed.Numbers, err = listNumbersToCall(tx, c.AreaCode, c.Danger, filed.AwaitsCheck())
 	if err != nil || caller.Kind != model.StaffSession {
 		filed.Question = findDangerQuestion(c)
 		return filed, err
@@ -222,6 +229,19 @@ const (
 	voiceOnlyText   = "（语音反映，请听录音）"
 	pictureOnlyText = "（只拍了照片，请看照片）"
 )
+
+// textOrPlaceholder returns the reporter's words or, if there are none, the placeholder for what she attached.
+func (f Filing) textOrPlaceholder() string {
+	switch {
+	case strings.TrimSpace(f.Words) != "":
+		return f.Words
+	case f.Voice != "":
+		return voiceOnlyText
+	case len(f.Files) > 0:
+		return pictureOnlyText
+	}
+	return ""
+}
 
 // setFiler records who filed a case, and the encrypted contact details.
 func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint, f Filing) error {

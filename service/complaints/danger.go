@@ -169,25 +169,30 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 // raiseReportedDanger marks a case as a danger (险情) after its reporter described one in a later message. It also marks
 // every case into which it was merged.
 func (d *runningStep) raiseReportedDanger(kind model.Danger) error {
-	if handled := d.chain.handled(); !isUrgent(handled) {
-		scheduleRobot(handled, d.at) // The case may be accepted already, but no staff member has seen this danger.
+	if len(d.chain) == 1 && !isUrgent(d.c) {
+		scheduleRobot(d.c, d.at) // The case may be accepted already, but no staff member has seen this danger.
 	}
 	if err := d.markDanger(pickDanger(kind, d.c.Danger), "", ""); err != nil {
 		return err
 	}
 	for _, host := range d.chain[1:] {
-		cal, err := calendar.Load(d.tx, quantity.DateOf(host.DueFrom))
-		if err != nil {
-			return err
-		}
-		if !setDanger(host, pickDanger(kind, host.Danger), d.at, cal) {
-			continue
-		}
-		if err := d.saveDanger(host, mergedDangerPrefix, ""); err != nil {
+		if err := d.passOnDanger(host, kind); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// passOnDanger marks a case as a danger (险情) that the reporter of a case merged into it has described.
+func (d *runningStep) passOnDanger(host *model.Complaint, kind model.Danger) error {
+	if host.MergedInto == "" && !isUrgent(host) {
+		scheduleRobot(host, d.at)
+	}
+	cal, err := calendar.Load(d.tx, quantity.DateOf(host.DueFrom))
+	if err != nil || !setDanger(host, pickDanger(kind, host.Danger), d.at, cal) {
+		return err
+	}
+	return d.saveDanger(host, mergedDangerPrefix, "")
 }
 
 // setDangerOfStep marks the case as a danger (险情) if the workflow step's request states a danger, or if the reason

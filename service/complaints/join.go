@@ -84,35 +84,54 @@ AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' 
 	return nil
 }
 
+// Joining is the result of a 我也遇到.
+type Joining struct {
+	Count int64  // how many residents have joined the case
+	Own   *Filed // the case that was made of the neighbour's report; nil if there was none
+}
+
 // JoinCase records that the caller has the same problem as a neighbour's open case (我也遇到), so that the caller is
-// notified of the answer. If the argument danger is set, the case is marked as a danger (险情), once per resident. It
-// returns the number of residents who have joined the case.
-func (s *Service) JoinCase(ctx context.Context, caller model.Caller, id string,
-	danger model.Danger) (joined int64, err error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (int64, error) {
+// notified of the answer. Words or files in f become her own case; see joinWithReport. Without them, f.Danger marks the
+// joined case as a danger (险情), once per resident.
+func (s *Service) JoinCase(ctx context.Context, caller model.Caller, id string, f Filing) (Joining, error) {
+	return store.Do(ctx, s.DB, func(tx *gorm.DB) (joining Joining, _ error) {
 		c, err := s.lockCase(tx, id)
 		if err != nil {
-			return 0, err
+			return joining, err
 		}
-		if !c.Status.Open() {
-			return 0, ErrJoinClosed
+		hasReport := f.textOrPlaceholder() != ""
+		if !c.Status.Open() && !hasReport {
+			return joining, ErrJoinClosed
 		}
 		if lives, err := registry.LivesIn(tx, caller.ID, c.EstateID, s.Now()); err != nil || !lives {
-			return 0, cmp.Or[error](err, ErrNotNeighbour)
-		}
-		if err := s.joinCase(tx, c, caller.ID, model.JoinedByTap); err != nil {
-			return 0, err
+			return joining, cmp.Or[error](err, ErrNotNeighbour)
 		}
 		d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
-		if err := d.markNeighboursDanger(danger); err != nil {
-			return 0, err
+		if hasReport {
+			joining.Own, err = d.joinWithReport(f)
+		} else {
+			err = d.joinByTap(f.Danger)
 		}
-		var n int64
-		if err := tx.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", id).Scan(&n).Error; err != nil {
-			return 0, fmt.Errorf("count who joined case %s: %w", id, err)
+		if err != nil {
+			return joining, err
 		}
-		return n, nil
+		joining.Count, err = countJoins(tx, id)
+		return joining, err
 	})
+}
+
+func (d *runningStep) joinByTap(danger model.Danger) error {
+	if err := d.joinCase(d.tx, d.c, d.caller.ID, model.JoinedByTap); err != nil {
+		return err
+	}
+	return d.markNeighboursDanger(danger)
+}
+
+func countJoins(db *gorm.DB, id string) (n int64, _ error) {
+	if err := db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", id).Scan(&n).Error; err != nil {
+		return 0, fmt.Errorf("count who joined case %s: %w", id, err)
+	}
+	return n, nil
 }
 
 // AddNote adds a supervision note (督办意见) to a case. The note is hidden from the resident.

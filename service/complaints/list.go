@@ -27,6 +27,9 @@ type ListedCase struct {
 	Joins        bool   // this is a neighbour's case that the reader joined
 	OwnCaseID    string // ID of the reader's own case that was merged into this one
 	OverdueWords string // how long the case is overdue, such as 超期 3 天; empty if it is not
+
+	Joined        int64  // how many neighbours have joined the case (我也遇到)
+	NeighbourText string // for staff: the start of the latest report that was merged into the case
 }
 
 // AsksForRating reports whether a case returned by ListMine is waiting for the reader to rate the answer.
@@ -60,6 +63,9 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 	for i, m := range matters {
 		rows[i].CategoryName = labels[rows[i].CategoryCode]
 		rows[i].Gist = makeGist(caller, m.words, m.summary, rows[i].FiledAt, s.Now())
+	}
+	if err := s.addNeighbourTexts(s.DB.Read(ctx), caller, rows); err != nil {
+		return err
 	}
 	return s.describeOverdue(s.DB.Read(ctx), rows)
 }
@@ -156,7 +162,8 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 	return rows, total, nil
 }
 
-const casesByID = `SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate
+const casesByID = `SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate,
+(SELECT COUNT(*) FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined
 FROM complaints c WHERE c.id IN ?`
 
 // readCases returns the cases with the given IDs as list rows, in the order of ids.

@@ -92,11 +92,16 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 	if isEarlier {
 		return d.notifyOffice(d.tx, other, model.StepAbsorbed, step.Detail, d.at)
 	}
-	if !other.Status.IsAssigned() {
+	return d.notifyOfAbsorbed(other, step.Detail)
+}
+
+// notifyOfAbsorbed tells the departments that handle a case, if it has any, that another was merged into it.
+func (d *runningStep) notifyOfAbsorbed(host *model.Complaint, detail string) error {
+	if !host.Status.IsAssigned() {
 		return nil
 	}
-	return d.notifyOf(d.tx, other, leadDesk|helperDesk, messages.Notification{Kind: "case_merged",
-		Text: "诉求 " + other.Number + " " + step.Detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
+	return d.notifyOf(d.tx, host, leadDesk|helperDesk, messages.Notification{Kind: "case_merged",
+		Text: "诉求 " + host.Number + " " + detail + "，请一并办理", PushText: "一件诉求并入了另一件"}, d.at)
 }
 
 // passOnTerm passes the deadlines and any danger (险情) of case c to the case other, into which c is being merged (并案),

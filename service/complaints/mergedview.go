@@ -66,4 +66,5 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 
 // progressSteps are the steps of a case that are shown to the reporters of the cases merged into it.
 var progressSteps = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Assign, complaint.Take,
-	complaint.Extend, complaint.DecideExtension, complaint.Answer, model.StepClearDanger, model.StepWithdrawAnswer}
+	complaint.Extend, complaint.DecideExtension, complaint.Answer, complaint.Reopen, model.StepClearDanger,
+	model.StepWithdrawAnswer}

@@ -48,82 +48,106 @@ var (
 )
 
 // notifyResident notifies the reporter of a case of important steps, such as a refusal, an extension, an answer or a
-// merge. The neighbours who joined the case are notified too, except of an extension or a split.
+// merge. The neighbours who joined the case are notified too, except of an extension or a split. Only they are notified
+// of a reopening.
 func (d *runningStep) notifyResident() error {
-	c := d.c
-	headline, rest := "", "\n编号"+c.Number+"。"+d.step.Detail
-	switch {
-	case d.act.Step == complaint.Refuse:
-		headline = "没有受理，请看该找谁"
-	case d.act.Step == complaint.DecideExtension && c.ExtensionDays > 0:
-		headline = "要晚几天答复，请看哪天"
-	case d.act.Step == model.StepClearDanger:
-		headline = "不按急事办了，请看哪天答复"
-	case d.act.Step == complaint.Merge:
-		headline = "和别人的一起办，请看新编号"
-	case d.act.Step == model.StepTransfer:
-		headline = "转给别的街道办了"
-	case d.act.Step == model.StepUnmerge:
-		headline = "改回单独办了"
-	case d.act.Step == model.StepWithdrawAnswer:
-		headline = "答复有误，还在接着办"
-	case d.act.Step == model.StepSplit:
-		headline = "分成两件办了"
-	case d.act.Step == complaint.Answer:
-		headline = "办好了吗？请您说一声"
-		rest = "\n" + d.step.ActorName + "答复了，编号" + c.Number + "。"
-	default:
+	headline := d.chooseHeadline()
+	if headline == "" {
 		return nil
 	}
-	notification := messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID, PushText: "您反映的事" +
-		headline,
-		Asks: d.act.Step == complaint.Answer}
-	notification.Text = notification.PushText + rest
-	if notification.Asks {
-		notification.Text += "请在7日内评价；没有办好的，15日内可以要求重办。"
-	}
-	if c.ResidentID != "" {
-		if err := messages.Send(d.tx, []string{c.ResidentID}, notification, d.at); err != nil {
+	if d.act.Step != complaint.Reopen {
+		if err := d.notifyReporter(d.c, headline); err != nil {
 			return err
 		}
 	}
-	if d.act.Step == complaint.DecideExtension || d.act.Step == model.StepSplit {
+	if slices.Contains([]complaint.Step{complaint.DecideExtension, complaint.Assign, model.StepSplit}, d.act.Step) {
 		return nil
 	}
-	neighbours, err := neighboursOf(d.tx, c, d.at)
+	return d.notifyNeighbours(headline)
+}
+
+// chooseHeadline returns what residents are told of the current step, or "" if they are not told of it.
+func (d *runningStep) chooseHeadline() string {
+	isExtended := d.act.Step == complaint.DecideExtension && d.c.ExtensionDays > 0
+	if isExtended || d.isProlonged {
+		return "要晚几天答复，请看哪天"
+	}
+	return headlines[d.act.Step]
+}
+
+var headlines = map[complaint.Step]string{
+	complaint.Refuse:         "没有受理，请看该找谁",
+	complaint.Merge:          "和别人的一起办了",
+	complaint.Answer:         "办好了吗？请您说一声",
+	complaint.Reopen:         "还没办好，重新办了",
+	model.StepClearDanger:    "不按急事办了，请看哪天答复",
+	model.StepTransfer:       "转给别的街道办了",
+	model.StepUnmerge:        "改回单独办了",
+	model.StepWithdrawAnswer: "答复有误，还在接着办",
+	model.StepSplit:          "分成两件办了",
+}
+
+// newStepNotification returns a resident's notification of the current step, about the case that she knows: c.
+func (d *runningStep) newStepNotification(c *model.Complaint, headline string) messages.Notification {
+	return messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID, PushText: headline,
+		Text: headline + "\n" + d.describeStep(c)}
+}
+
+// describeStep returns the details of the current step for a resident who knows the case c.
+func (d *runningStep) describeStep(c *model.Complaint) string {
+	number := "编号" + c.Number
+	if c.ID != d.c.ID {
+		number += "（和编号" + d.c.Number + "一起办）"
+	}
+	if d.act.Step == complaint.Answer {
+		return d.step.ActorName + "答复了，" + number + "。"
+	}
+	return number + "。" + d.step.Detail
+}
+
+// notifyReporter notifies the reporter of c, which is the current case or one that is merged into it. After an answer
+// she is asked, in her own words, whether the matter is done. The push quotes nothing, because others may see it.
+func (d *runningStep) notifyReporter(c *model.Complaint, headline string) error {
+	if c.ResidentID == "" {
+		return nil
+	}
+	n := d.newStepNotification(c, "您反映的事"+headline)
+	if d.act.Step == complaint.Answer {
+		subject, err := d.readSubject(c)
+		if err != nil {
+			return err
+		}
+		n.Asks = true
+		n.Text = subject + "，" + headline + "\n" + d.describeStep(c) + "请在7日内评价；没有办好的，15日内可以要求重办。"
+	}
+	return messages.Send(d.tx, []string{c.ResidentID}, n, d.at)
+}
+
+// notifyNeighbours notifies the residents who follow the current case. One whose own case is merged into it (并案) is
+// notified about her own, so that each message replaces the last one in her inbox.
+func (d *runningStep) notifyNeighbours(headline string) error {
+	neighbours, err := neighboursOf(d.tx, d.c, d.at)
+	if err != nil || len(neighbours) == 0 {
+		return err
+	}
+	merged, err := listAllMerged(d.tx, d.c.ID)
 	if err != nil {
 		return err
 	}
-	if notification.Asks {
-		if neighbours, err = d.askMergedReporters(notification, neighbours); err != nil {
-			return err
-		}
-		headline, notification.Asks = "有答复了，请看看办好了没有", false
-	}
-	notification.PushText = "您也遇到的事" + headline
-	notification.Text = notification.PushText + rest
-	return messages.Send(d.tx, neighbours, notification, d.at)
-}
-
-// askMergedReporters asks the residents whose own cases were merged (并案) into this one to rate its handling. neighbours
-// holds the ids of the residents who follow the case; the result is that list without those just asked.
-func (d *runningStep) askMergedReporters(request messages.Notification, neighbours []string) ([]string, error) {
-	merged, err := listAllMerged(d.tx, d.c.ID)
-	if err != nil {
-		return nil, err
-	}
-	for _, c := range merged {
-		i := slices.Index(neighbours, c.ResidentID)
-		if i < 0 {
+	for i := range slices.Backward(merged) {
+		at := slices.Index(neighbours, merged[i].ResidentID)
+		if at < 0 {
 			continue
 		}
-		neighbours = slices.Delete(neighbours, i, i+1)
-		request.AboutID = c.ID
-		if err := messages.Send(d.tx, []string{c.ResidentID}, request, d.at); err != nil {
-			return nil, err
+		neighbours = slices.Delete(neighbours, at, at+1)
+		if err := d.notifyReporter(&merged[i], headline); err != nil {
+			return err
 		}
 	}
-	return neighbours, nil
+	if d.act.Step == complaint.Answer {
+		headline = "有答复了，请看看办好了没有"
+	}
+	return messages.Send(d.tx, neighbours, d.newStepNotification(d.c, "您也遇到的事"+headline), d.at)
 }
 
 // desks is a bit set of the staff groups that receive a notification about a case.

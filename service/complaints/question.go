@@ -81,7 +81,7 @@ func mayBePast(tapped model.Danger, text string, written time.Time) bool {
 // was merged into it.
 func isUntouched(history []model.ComplaintStep) bool {
 	return !slices.ContainsFunc(history, func(step model.ComplaintStep) bool {
-		return step.Status != complaint.Submitted || step.Step == model.StepAbsorbed
+		return step.Status != complaint.Submitted || isAbsorption(step)
 	})
 }
 

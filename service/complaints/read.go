@@ -67,6 +67,7 @@ type CaseView struct {
 	Wordless    bool   // the report has only a recording or photos
 	SummarySaid string // a clerk's one-line summary of a report without text
 	Gist        string // the list excerpt of a report without text
+	Subject     string // for the reporter: the few words by which she is asked whether the case is done
 
 	// Untold lists the people who reported the case and must still be told its outcome. Untold, Contractors and
 	// ContractorText are set only for staff of the street office or the community.
@@ -75,6 +76,8 @@ type CaseView struct {
 	ContractorText string
 
 	Outward *Outward // for the street: what departments read of an anonymous case
+
+	ComplexDays int // for the street: the time limit for a complex case, if assigning the case can apply it
 }
 
 // AwaitsCheck reports whether a clerk must still listen to a recording or look at photos that came without text
@@ -127,14 +130,14 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	}
 	if category, there := r.findCategory(c.CategoryCode); there {
 		o.CategoryName = category.Label
+		o.ComplexDays = findComplexDays(c, category, s.Now())
 	}
 	parts, err := readParts(db, c.ID)
 	if err != nil {
 		return o, err
 	}
-	err = db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", c.ID).Scan(&o.Joined).Error
-	if err != nil {
-		return o, fmt.Errorf("read what belongs to case %s: %w", c.ID, err)
+	if o.Joined, err = countJoins(db, c.ID); err != nil {
+		return o, err
 	}
 	for _, p := range parts {
 		o.Handlers = append(o.Handlers, HandlerView{ComplaintHandler: p,

@@ -32,6 +32,10 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 	for _, step := range history {
 		other, isMerge := merges[step.ID]
 		switch {
+		case isMerge && step.Step == model.StepJoined: // A neighbour's report passes on no deadline.
+			if other.Danger != model.NoDanger {
+				setDanger(c, pickDanger(other.Danger, c.Danger), *cmp.Or(other.DangerAt, &step.At), cal)
+			}
 		// The merged case's reporter added the danger after the merge.
 		case isMerge && other.DangerAt != nil && other.DangerAt.After(step.At):
 			passOnTerm(other, c, *other.DangerAt, cal)
@@ -58,13 +62,18 @@ func indexMerges(history []model.ComplaintStep, merged []model.Complaint) map[st
 	for _, c := range merged {
 		latest := ""
 		for _, step := range history {
-			if step.Step == model.StepAbsorbed && strings.HasPrefix(step.Detail, absorbedPrefix+c.Number) {
+			if isAbsorption(step) && strings.HasPrefix(step.Detail, absorbedPrefix+c.Number) {
 				latest = step.ID
 			}
 		}
 		merges[latest] = c
 	}
 	return merges
+}
+
+// isAbsorption reports whether a step records that another case was merged into this one, by staff or by 我也遇到.
+func isAbsorption(step model.ComplaintStep) bool {
+	return step.Step == model.StepAbsorbed || step.Step == model.StepJoined
 }
 
 func isMergedDanger(mark *model.ComplaintStep) bool {

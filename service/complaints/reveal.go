@@ -34,6 +34,7 @@ func (s *Service) decryptCase(db *gorm.DB, caller model.Caller, o *CaseView) err
 	}
 	if caller.Kind == model.ResidentSession {
 		o.SummarySaid = redactReporter(m.summary, redaction{})
+		o.Subject = nameSubject(c, m, s.Now())
 	}
 	if o.RatingSaid, err = s.Vault.Decrypt(ratingWords, c.RatingWords); err != nil || reader.isDenied(c) {
 		return err

@@ -77,6 +77,8 @@ type runningStep struct {
 	part   *model.ComplaintHandler // the caller's department's handler row, if it has one
 	joined *model.ComplaintJoin    // the caller's join record, if the caller is a neighbour who joined the case
 	author string                  // name of the department without an account for which the street enters the step
+
+	isProlonged bool // the assignment has moved the deadline, because the case is complex
 }
 
 // rightOf maps case steps that staff take to the permission under which the audit log records them. RightOf gives the

@@ -55,7 +55,7 @@ const (
 	canaryPlace   = "3-2-{door}"
 )
 
-var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱")
+var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱 郭试柳")
 
 // canaryStory is an estate under works, whose owners report in every way.
 type canaryStory struct {
@@ -142,6 +142,7 @@ func (s *canaryStory) plantCanaries() {
 	s.plantPhoneReports()
 	s.plantOfficeReports()
 	s.plantMergedReports()
+	s.plantJoinedReport()
 	export := s.Post(s.clerk, exportOffice, object{"kind": "complaints"}).Want(202).Text("id")
 	apitest.Check(s.t, s.Jobs.RunQueued(s.t.Context(), store.NewID()))
 	s.things = map[string][]string{
@@ -237,4 +238,15 @@ func (s *canaryStory) plantMergedReports() {
 	}
 	s.handOver(host)
 	s.Post(s.department, cases+host.id+"/answer", object{"text": answer}).Want(200)
+}
+
+// plantJoinedReport has a neighbour who asks for secrecy add her own words to an open case with 我也遇到.
+func (s *canaryStory) plantJoinedReport() {
+	host := s.canaries[0] // It is open again, and with the department.
+	c := s.addCanary("writes and taps 我也遇到", keptSecret)
+	body := object{"text": c.fill(canaryUnnamed), "place": c.fill(canaryPlace), "secret": true, "contact": "phone",
+		"phone": c.number}
+	s.mark(c, s.Post(c.token, ownCasesPath+"/"+host.id+"/me-too", body).Want(200).Text("case", "id"))
+	s.mark(c, host.id)
+	s.write(c, canaryMessage)
 }

@@ -105,7 +105,7 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 		h.Post(resident, "/api/v1/complaints/"+id+"/reopen", map[string]any{"reason": "又响"}).Code(409, "step_not_allowed")
 		told := h.Get(resident, "/api/v1/inbox").Want(200)
 		if told.Number("total") != 1 || told.Number("unread") != 1 || told.At("items", 0, "asks") != true ||
-			!strings.HasPrefix(told.Text("items", 0, "text"), "您反映的事办好了吗？请您说一声\n") {
+			!strings.Contains(told.Text("items", 0, "text"), "，办好了吗？请您说一声\n") {
 			t.Errorf("%s", told.Raw)
 		}
 		h.Wait(8 * 24 * time.Hour)

@@ -94,6 +94,9 @@ type CaseBody struct {
 
 	OverdueWords string `json:"overdue_words,omitempty" example:"超期 3 天" doc:"in a list: how long the case is overdue, in working days, or for a danger in hours"`
 
+	Joined        int64  `json:"me_too" doc:"the number of neighbours who have joined the case (我也遇到), or whose reports were merged into it"`
+	NeighbourText string `json:"me_too_text,omitempty" example:"我家地漏也返水" doc:"in a list for staff: the start of the latest report that neighbours added"`
+
 	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the danger that the report's text suggests, although the resident said that nobody is in danger"`
 	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote the last message, while the case is open or merged into another"`
 
@@ -143,6 +146,8 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 		body.CategoryIs, body.Gist, body.Joins = l.CategoryName, l.Gist, l.Joins
 		body.OwnCaseID = l.OwnCaseID
 		body.OverdueWords = l.OverdueWords
+		body.Joined = l.Joined
+		body.NeighbourText = l.NeighbourText
 		return body
 	}
 }
@@ -160,6 +165,9 @@ type FiledBody struct {
 func FiledCase(f complaints.Filed, now time.Time) FiledBody {
 	body := Case(&f.Case, f.Estate, now)
 	body.CategoryIs = f.CategoryName
+	if f.AwaitsCheck() {
+		body.Unchecked = newUncheckedReports(f.Case.Unchecked)
+	}
 	return FiledBody{CaseBody: body, Numbers: Numbers(f.Numbers), Question: newQuestion(f.Question)}
 }
 
@@ -246,7 +254,6 @@ type OpenedCase struct {
 	Co         []DepartmentBody `json:"co"`
 	Promise    string           `json:"promise,omitempty"`
 	RatingText string           `json:"rating_text,omitempty"`
-	Joined     int64            `json:"me_too"`
 	Numbers    []NumberBody     `json:"emergency_numbers"`
 	MergedInto string           `json:"merged_into,omitempty"`
 	Allowed    []string         `json:"allowed" enum:"@complaint_step" doc:"the steps that the case's status allows the caller to take or, for staff, allows the office to take"`
@@ -263,6 +270,7 @@ type OpenedCase struct {
 
 	Wordless bool   `json:"wordless,omitempty" doc:"true if text is only a placeholder for a recording or photos; gist then names the case"`
 	Summary  string `json:"summary,omitempty" doc:"the one-line summary that a clerk wrote for a case that has only a recording or photos"`
+	Subject  string `json:"subject,omitempty" example:"厨房下水道堵了" doc:"for the reporter: a few of her own words, by which to ask whether the case is done"`
 }
 
 // OfficeTelephone is the telephone number of the street office or, if it has none, of the community.
@@ -296,7 +304,7 @@ type CaseProgress struct {
 func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	body := OpenedCase{
 		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
-		Promise: o.Promise, RatingText: o.RatingSaid, Joined: o.Joined, Numbers: Numbers(o.Numbers),
+		Promise: o.Promise, RatingText: o.RatingSaid, Numbers: Numbers(o.Numbers),
 		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions,
 		Callable: !o.Anonymous && o.ContactPhone != "", Question: newQuestion(o.Question),
 	}
@@ -305,6 +313,8 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	body.Wordless = o.Wordless
 	body.Summary = o.SummarySaid
 	body.Gist = o.Gist
+	body.Joined = o.Joined
+	body.Subject = o.Subject
 	if o.AwaitsCheck() { // Unlike in a list, this includes merged cases.
 		body.Unchecked = newUncheckedReports(o.Unchecked)
 	}

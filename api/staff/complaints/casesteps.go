@@ -55,7 +55,7 @@ type actBody struct {
 	Danger     model.Danger         `json:"danger,omitempty" doc:"marks the case as this kind of danger, with the same codes as mark-danger; for any step that leaves the case open"`
 	Department string               `json:"department,omitempty" doc:"for assign: the lead department's code, or community for the case's own community; if omitted, the current lead or, if the request changes the category, the lead that follows from it"`
 	Co         []string             `json:"co,omitempty" doc:"for assign: the codes of the co-handlers (协办); if omitted, normally the category's co-handlers, and none if the lead is a community"`
-	Complex    bool                 `json:"complex,omitempty" doc:"for assign: applies the category's longer time limit for complex cases; a special deadline, such as that of a danger, takes precedence"`
+	Complex    bool                 `json:"complex,omitempty" doc:"for assign: applies the category's longer time limit for complex cases; a special deadline, such as that of a danger, takes precedence. Refused for an overdue case"`
 	Reason     string               `json:"reason,omitempty" doc:"for refuse: the reason, one of litigation, arbitration, reconsideration, petition, secret, out_of_scope, repeated; derived from text if omitted"`
 	Clause     string               `json:"clause,omitempty" doc:"for return: the clause that says who is responsible for the case; the department's own duties are cited if omitted"`
 	Days       *int                 `json:"working_days,omitempty" doc:"for extend and decide-extension: the extension in working days; if omitted, the maximum for extend and the days requested for decide-extension"`

@@ -73,6 +73,8 @@ type openedCase struct {
 
 	OutwardText  *string `json:"outward_text,omitempty" doc:"for street staff, if the case is anonymous: the text that departments read"`
 	OutwardPlace *string `json:"outward_place,omitempty" doc:"with outward_text: the place that departments read"`
+
+	ComplexDays int `json:"complex_working_days,omitempty" example:"15" doc:"the time limit that assign applies with complex; absent if that would not move the deadline"`
 }
 
 // mergedReport is the original report of a case that was merged into another (并案).
@@ -106,7 +108,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 		StreetOnly: o.StreetOnly, Untold: o.Untold, Contractors: o.Contractors, ContractorText: o.ContractorText,
-		NeedsVisit: c.NeedsVisit(),
+		NeedsVisit: c.NeedsVisit(), ComplexDays: o.ComplexDays,
 	}
 	if o.Outward != nil {
 		body.OutwardText = &o.Outward.Text

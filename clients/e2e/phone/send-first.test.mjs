@@ -214,7 +214,7 @@ test('a refused report keeps its words, and its refusal reaches somebody who has
   await p.sees('打 119')
 })
 
-test('我也遇到 files typed words that the server has not read', async (t) => {
+test('我也遇到 sends typed words that the server has not read, and their danger counts', async (t) => {
   const neighbour = await openReporter(t)
   await ask('POST', '/complaints', { text: '楼道的灯坏了', place: '1栋' }, neighbour.token)
   const p = await openReporter(t)
@@ -223,6 +223,6 @@ test('我也遇到 files typed words that the server has not read', async (t) =>
   await p.sees('这样交上去，行吗？')
   await p.tap('我也遇到')
   await p.sees('已经报给社区')
-  const { text, danger } = await p.onlyCase()
-  assert.deepEqual([text, danger], [GAS, 'gas'])
+  const { text, danger, progress } = await p.read((await p.cases()).find((c) => !c.joined).id)
+  assert.deepEqual([text, danger, progress.danger], [GAS, 'gas', 'gas'])
 })

@@ -21,7 +21,9 @@ const due = computed(() => {
     <button :aria-current="open">
       <span><b class="cut" :title="title">{{ title }}</b><em v-if="isOpen(props.case)" :class="{ late: props.case.overdue || props.case.danger }">{{ due }}</em></span>
       <small><span class="cut" :title="props.case.estate">{{ props.case.estate }} {{ props.case.building }}</span><span>{{ CODES.complaint_status[props.case.status] }}</span></small>
-      <span v-if="isSuspected || hasAddition || props.case.unchecked" class="marks">
+      <small v-if="props.case.me_too_text"><span class="cut" :title="props.case.me_too_text">邻居说：{{ props.case.me_too_text }}</span></small>
+      <span v-if="isSuspected || hasAddition || props.case.unchecked || props.case.me_too" class="marks">
+        <span v-if="props.case.me_too" class="tag note">{{ props.case.me_too }} 位邻居也遇到</span>
         <span v-if="props.case.unchecked" class="tag wait">{{ CODES.unchecked_kind[props.case.unchecked.kind] }}</span>
         <span v-if="isSuspected" class="tag late">疑似险情</span>
         <span v-if="hasAddition" class="tag note">居民有补充</span>
@@ -34,7 +36,7 @@ const due = computed(() => {
 li { padding: 0; }
 button { display: block; width: 100%; border: 0; background: none; padding: 9px 20px; text-align: left; }
 button > * { display: flex; justify-content: space-between; gap: 10px; }
-.marks { justify-content: flex-start; }
+.marks { flex-wrap: wrap; justify-content: flex-start; row-gap: 0; }
 .marks .tag { margin: 2px 0 0; }
 em { font-style: normal; }
 .cut ~ * { flex: none; }

@@ -109,7 +109,7 @@ async function changed() {
     <LoadState :data="c" :failed="opened.failed.value" thing="这件投诉" @again="opened.refresh">
       <template v-if="c">
         <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? sayHidden(c) : c.contact_masked }} <span v-if="c.secret" class="tag late">保密</span> <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
-        <h2 class="words">{{ c.summary || c.text }} <span v-if="c.summary" class="tag note">工作人员记录</span> <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span></h2>
+        <h2 class="words">{{ c.summary || c.text }} <span v-if="c.summary" class="tag note">工作人员记录</span> <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span> <span v-if="c.me_too" class="tag note">{{ c.me_too }} 位邻居也遇到</span></h2>
         <p v-if="hasOtherOutward && taking !== 'assign'" class="soft said outward">部门看到的：{{ c.outward_text }}{{ c.outward_place && `（${c.outward_place}）` }}</p>
         <ReportFiles v-if="!isFilingUnchecked" :id="id" :files="c.files" />
         <UncheckedNote v-if="c.unchecked" :case="c" :unchecked="c.unchecked" @mark="begin('mark-danger')" @changed="changed" />

@@ -48,6 +48,11 @@ const unreachable = computed(() => departments.data.value?.find((d) => d.code ==
 const streets = useQuery(async () => (words.needs === 'street' ? (await want(api.GET('/api/v1/staff/streets'))).items : []))
 const otherStreets = computed(() => streets.data.value?.filter((s) => s.code !== props.case.street_code))
 
+const mayBeComplex = computed(() => props.step === 'assign' && !!props.case.complex_working_days && !form.danger)
+const complexTerm = computed(() =>
+  form.category === props.case.category ? ` ${props.case.complex_working_days} 个工作日` : '新类别的复杂事项期限',
+)
+
 /** Another category has its own department, unless the clerk then names one. */
 function followCategory(code?: string) {
   if (words.needs === 'department') form.department = code === props.case.category ? props.case.department.code : ''
@@ -56,6 +61,7 @@ function followCategory(code?: string) {
 const take = useAction(async (more: Act = {}) => {
   const params = { path: { id } }
   const body = { ...form, ...more, file_ids: words.files ? await uploadFiles(files.value) : undefined }
+  if (!mayBeComplex.value) delete body.complex // a kept draft may have the tick
   // Only an edit is sent: the server's own proposal follows a danger that is marked in this step.
   if (body.outward_text === proposed.outward_text) delete body.outward_text
   if (body.outward_place === proposed.outward_place) delete body.outward_place
@@ -89,6 +95,10 @@ const take = useAction(async (more: Act = {}) => {
       <select v-model="form.result" required><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
     </label>
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : props.case.unchecked ? '暂不确认' : '不是险情'" />
+    <p v-if="mayBeComplex" class="ticks tell">
+      <label><input v-model="form.complex" type="checkbox" /> 复杂事项，按{{ complexTerm }}办理</label>
+      <span v-if="form.complex" class="soft">仍从反映时算起，居民会看到新的期限。</span>
+    </p>
     <p v-if="words.effect && !(form.direct && props.case.outside_record_id)">{{ words.effect }}</p>
     <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
     <OutwardFields v-if="proposed.outward_text !== undefined" v-model:text="form.outward_text" v-model:place="form.outward_place" :is-secret="props.case.secret" />

@@ -27,7 +27,7 @@ export const STEPS = {
   contact: { words: '已联系居民', roles: HANDLERS, label: '联系的情况' },
   extend: { words: '申请延期', roles: HANDLERS, label: '为什么要延期，居民会看到', needs: 'working_days' },
   'decide-extension': { words: '决定延期', roles: OFFICE, label: '理由，居民会看到' },
-  answer: { words: '答复居民', roles: HANDLERS, label: '答复，居民和也遇到的邻居会看到，请不要写姓名' },
+  answer: { words: '答复居民', roles: HANDLERS, label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（选填）' },
   'direct-answer': {
     words: '直接答复', label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（选填）',
     effect: '本件就此办结，记为本单位办理，由居民评价。',
@@ -105,6 +105,7 @@ export function stepsFor(c: Case, member: StaffMember): { steps: Step[]; next?: 
 /** 县水务局：签收 */
 export function doneWords(step: Schema['CaseStep']): string {
   if (step.step === 'message' && step.by === 'resident') return '居民：补充'
+  if (step.step === 'join') return '邻居：我也遇到'
   if (step.step === 'lift-danger' && step.by === 'resident') return '改为疑似险情'
   const office = step.by === 'staff' && step.department ? step.department + '：' : ''
   const typist = step.typed_office ? `（${[step.typed_office, step.typed_by?.name].filter(Boolean).join(' ')}代录）` : ''

@@ -4,6 +4,7 @@ import { Refused, Unanswered } from '../api/call'
 import { answers, findWaiting, noteLost, write } from '../api/write'
 import { readStored, removeStored, storedNames, writeStored } from '../platform/store'
 import { sendUp, type Picture } from '../use/files'
+import { ownCaseOf, type FilingAnswer } from '../words/complaint'
 
 /** lateTexts are the texts of the additions that bring a report's files after it. The server recognises them. */
 const lateTexts = { photos: '（补传的照片）', voice: '（补传的录音）' }
@@ -40,7 +41,7 @@ function waitForCase(name: string): Promise<{ id: string } | undefined> {
       () => !findWaiting(name),
       () => {
         stop()
-        done(answers.get(name) as { id: string } | undefined)
+        done(answers.has(name) ? ownCaseOf(answers.get(name) as FilingAnswer) : undefined)
       },
     )
   })

@@ -4,7 +4,11 @@ import { dated, datedEnd, endDay, moment, sayCorrected } from './dates'
 
 export type Case = Schema['OpenedCase']
 export type Filed = Schema['FiledBody'] & Pick<Case, 'progress'>
+export type FilingAnswer = Filed | Schema['ResidentJoinedBody']
 type Listed = Schema['CaseBody'] & Pick<Case, 'progress'>
+
+/** ownCaseOf returns the case that a report or a 我也遇到 has filed, if it filed one. */
+export const ownCaseOf = (answer: FilingAnswer): Filed | undefined => ('id' in answer ? answer : answer.case)
 
 /** progressOf returns how a case stands; for a merged one, how the case stands that is handled for both. */
 export const progressOf = (c: Listed): NonNullable<Case['progress']> => c.progress ?? c
@@ -42,17 +46,9 @@ export interface Event {
 }
 
 export const summaryMark = '工作人员记的'
-const MOST_IN_QUESTION = 12 // characters; more would push the answers off the screen
 
-/** matterOf names a case in the question whether it is done. */
-export function matterOf(c: Case): string {
-  if (c.lift_plan_id) return '您对电梯的意见'
-  const clause = c.summary?.split(/[，。；！？,;!?]/).find(Boolean)
-  if (clause) return clause.length > MOST_IN_QUESTION ? clause.slice(0, MOST_IN_QUESTION - 1) + '…' : clause
-  if (c.wordless && c.gist) return c.gist
-  if (c.category !== 'other') return c.category_label
-  return c.joined ? '您也遇到的事' : `您${dated(c.filed_at)}说的事`
-}
+/** matterOf names a case in the question whether it is done: in her own words, unless she only tapped 我也遇到. */
+export const matterOf = (c: Case): string => c.subject ?? (c.joined ? '您也遇到的事' : '您反映的事')
 
 function sayFiling(c: Case, isSplitOff: boolean): string {
   if (c.joined) return `邻居反映了${c.category_label}，您也遇到了`
@@ -67,6 +63,7 @@ export function eventsOf(c: Case): Event[] {
     .flatMap((s, i): Event | Event[] => {
       if (s.step === 'file' || (s.step === 'split' && !i)) return { at: s.at, words: sayFiling(c, s.step === 'split') }
       if (s.step === 'message' && s.by === 'resident') return { at: s.at, words: '您补充了情况', by: '您', said: s.text || '（照片）' }
+      if (s.step === 'reopen' && c.progress) return { at: s.at, words: '有人说没办好，重新办' }
       if (s.step === 'lift-danger' && s.by === 'resident') return { at: s.at, words: '已经没事了，改成按平常的事办' }
       const words = steps[s.step]?.(s.assigned_to || s.department || progressOf(c).department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again

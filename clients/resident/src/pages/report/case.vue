@@ -81,7 +81,7 @@ const label = computed(() => allVerdicts.find((v) => v.verdict === verdict.value
 const matter = computed(() => data.value && matterOf(data.value))
 const summary = computed(() => (data.value?.summary ? `${summaryMark}：${data.value.summary}` : ''))
 const number = computed(() => data.value?.number.replace(/(\d{3})(?=\d)/g, '$1 '))
-const { running, refused, held, submit, again } = useWrite(() => 'rating.' + ownId.value, showUpdated)
+const { running, refused, refusedCode, held, submit, again } = useWrite(() => 'rating.' + ownId.value, showUpdated)
 const unresolvedName = () => 'report.unresolved.' + ownId.value
 const unresolved = useSending(unresolvedName, showUpdated)
 const { reading, read } = useReading(() => why.value, () => ({ estate_id: data.value?.estate_id }))
@@ -95,6 +95,8 @@ onPageLoad((q) => {
   show()
 })
 watch(open, (is) => is && learnNews())
+// Another reporter may have reopened the case while the question was on her screen.
+watch([refusedCode, () => unresolved.refusedCode], (codes) => codes.includes('step_not_allowed') && show())
 watch(ownId, () => (why.value = readStored<string>('draft.' + unresolvedName()) ?? ''))
 watch(why, (draft) => (draft ? writeStored('draft.' + unresolvedName(), draft) : removeStored('draft.' + unresolvedName())))
 
@@ -186,6 +188,7 @@ function reportAnew() {
         placeholder="哪里没好"
       />
     </view>
+    <view v-if="data.joined" class="lead">{{ what }}</view>
     <view v-if="summary" class="lead">{{ summary }}</view>
     <FileGallery :files="pictures" />
     <template #foot>

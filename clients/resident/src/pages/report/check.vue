@@ -26,7 +26,7 @@ import { sayUpload, sendUp } from '../../use/files'
 import { readSeenHome } from '../../use/home'
 import { useQuery } from '../../use/query'
 import { finishRecording, mostPictures, photos, recording, releaseMicrophoneOnLeave, removeVoice, report, speak, voice, voiceTrouble } from '../../use/report'
-import { sayLacking, withoutTerms, type Filed } from '../../words/complaint'
+import { ownCaseOf, sayLacking, withoutTerms, type Filed, type FilingAnswer } from '../../words/complaint'
 import { hasWords, type Wordless } from '../../words/danger'
 import { near } from '../../words/dates'
 import { sayWhoReads } from '../../words/readers'
@@ -107,14 +107,13 @@ function toggleSecret() {
   shieldFromSecondTap()
   scrollPage(340) // on a small phone the line on who reads what stands behind the foot
 }
-/** meToo sends no words, so words that may be about a danger are filed as a report instead. */
+/** meToo joins a neighbour's case, with whatever she has written, recorded or photographed. */
 function meToo(id: string) {
   if (filing.unsent || join.unsent) return
-  if (report.text.trim() && (!reading.value || reading.value.danger || report.injury)) return handIn()
   met.value = id
+  if (!empty.value || recording.value) return sendReport(id)
   join.submit('您也遇到的', 'report/check', 'post', '/api/v1/complaints/{id}/me-too', { path: { id }, body: { danger: tapped.value } })
 }
-/** joined leaves what was typed: if it was another matter after all, it can still be handed in. */
 function joined() {
   report.injury = false
   replaceBy('report/case', { id: met.value, fresh: '1' })
@@ -140,7 +139,9 @@ function composeText(): string {
   if (lacking.value.phone && report.phone) text += `\n（留的电话号码有误：${report.phone}）`
   return text.slice(0, longestText)
 }
-async function handIn() {
+const handIn = () => sendReport()
+/** sendReport files the report, into the neighbour's case of the given id if there is one. */
+async function sendReport(neighboursId?: string) {
   if (recording.value) await finishRecording()
   if (!ready.value || recording.value || filing.unsent || filed.value) return
   const needsPhone = report.callable && !knownPhone.value
@@ -148,7 +149,6 @@ async function handIn() {
   lacking.value = { place: !at.value?.estate_id && !place.value, phone: needsPhone && !phone }
   const body = {
     text: composeText(),
-    ...area(),
     place: place.value,
     file_ids: ids.value,
     voice_id: voice.value?.id,
@@ -160,12 +160,16 @@ async function handIn() {
   }
   const isWordless = files.value.length > 0 && !hasWords(report.text) && !report.injury
   wordless.value = isWordless ? (voice.value ? 'voice' : 'photos') : undefined
-  filing.submit('您说的', 'report/check', 'post', '/api/v1/complaints', { body })
+  if (neighboursId)
+    filing.submit('您说的', 'report/check', 'post', '/api/v1/complaints/{id}/me-too', { path: { id: neighboursId }, body })
+  else filing.submit('您说的', 'report/check', 'post', '/api/v1/complaints', { body: { ...body, ...area() } })
   if (voice.value) sendLateFiles('report', 'voice', [voice.value])
   sendLateFiles('report', 'photos', pictures.value)
   read()
 }
-function showFiled(it: Filed) {
+function showFiled(answer: FilingAnswer) {
+  const it = ownCaseOf(answer)
+  if (!it) return met.value ? joined() : replaceBy('report/list')
   filed.value = it
   if (it.estate_id) lacking.value.place = false
   if (!it.danger && !it.unchecked) openCase()
