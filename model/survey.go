@@ -149,6 +149,9 @@ type SurveyResponse struct {
 	EnteredBy  string
 	AnsweredAt time.Time
 	UpdatedAt  time.Time
+
+	// UnreadSince is set while the response is in its survey's list of remarks and no clerk has been through it.
+	UnreadSince *time.Time
 }
 
 // ReplacedResponse is a household's survey response in whose place staff entered a paper or accepted a waiting answer.

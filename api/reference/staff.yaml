@@ -458,6 +458,7 @@ staff_tasks:
       - {id: get-staff-surveys-id-wishes, summary: 查看居民希望改造的内容排序}
       - {id: get-staff-surveys-id-texts, summary: 查看和搜索文字答案}
       - {id: get-staff-surveys-id-remarks, summary: 列出不满意和留了话的各户（留记录）}
+      - {id: post-staff-surveys-id-remarks, summary: 记下这些不满意和留言已经看过}
       - {id: post-staff-surveys-id-remarks-property_id, summary: 把一户的留言转为反映，或确认不是险情}
       - {id: get-staff-surveys-id-report-pdf, summary: 打印问卷结果报告}
       - {id: get-staff-surveys-id-results-xlsx, summary: 下载问卷统计、编码数据和编码表（留记录）}

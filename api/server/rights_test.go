@@ -818,6 +818,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/surveys/{id}/results.xlsx":                                     "street community",
 	"GET /api/v1/staff/surveys/{id}/answers.csv":                                      "street community",
 	"GET /api/v1/staff/surveys/{id}/remarks":                                          "street community",
+	"POST /api/v1/staff/surveys/{id}/remarks":                                         "street community",
 	"POST /api/v1/staff/surveys/{id}/remarks/{property_id}":                           "street community",
 	"GET /api/v1/staff/surveys/{id}/texts":                                            "street community",
 	"GET /api/v1/public/surveys/{id}/results":                                         "anyone",

@@ -39,7 +39,8 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 17, Name: "lapse the unsigned pledges of former owners", Run: s.Funds.BackfillIntentions},
 		{Number: 18, Name: "settle the dangers in remarks that were read or reported", Run: s.Surveys.BackfillDangers},
 		{Number: 19, Name: "find the cases whose words ask for secrecy", Run: s.Complaints.BackfillSecrets},
-		{Number: 23, Name: "date the values of the project ledger", Run: s.Projects.BackfillReadings},
+		{Number: 20, Name: "date the values of the project ledger", Run: s.Projects.BackfillReadings},
+		{Number: 21, Name: "mark the remarks of recent surveys as unread", Run: s.Surveys.BackfillUnread},
 	}}
 }
 

@@ -100,7 +100,7 @@ GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 	rollReports = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
 FROM roll_reports x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND +m.stage IN ('draft', 'published') AND x.status = 'open'
+WHERE m.area_code BETWEEN @area AND x.status = 'open'
 GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 	corrections = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
@@ -130,6 +130,11 @@ SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
 FROM survey_homes h CROSS JOIN surveys v ON v.id = h.survey_id CROSS JOIN estates e ON e.id = h.estate_id
 WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, e.id, e.name ORDER BY e.name, v.id`
+	// surveyRemarks selects the surveys with dissatisfied answers or remarks that no clerk has been through.
+	surveyRemarks = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
+CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
+FROM (SELECT DISTINCT +survey_id AS id FROM survey_responses WHERE unread_since <= @now) r
+CROSS JOIN surveys v ON v.id = r.id WHERE v.area_code BETWEEN @area ORDER BY v.audience_label, v.id`
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
 FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id
 WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.NeedsVerifying + `
@@ -191,6 +196,7 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 
 var workKinds = []workKind{
 	{"survey_dangers", "问卷留言可能有险情，须当天处理", "/surveys", model.ExportSurveys, surveyDangers},
+	{"survey_remarks", "问卷里有不满意或留言，待查看", "/surveys", model.ExportSurveys, surveyRemarks},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"waiting_answers", "手机作答待核对", "/waiting-answers", model.DecideBindings, answersWaiting},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},

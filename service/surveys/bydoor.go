@@ -34,7 +34,8 @@ func (d Draft) completeIntro() string {
 }
 
 const answersByDoor = `SELECT e.name AS estate, p.label AS door, r.id, r.relation, r.channel, r.answers, r.sealed,
-r.answered_at, h.property_id, p.estate_id, h.danger_at, CONCAT(b.label, u.label) AS stairwell,
+r.answered_at, r.version, r.unread_since, h.property_id, p.estate_id, h.danger_at,
+CONCAT(b.label, u.label) AS stairwell,
 CASE WHEN r.channel = 'accepted' THEN (SELECT w.resident_id FROM waiting_answers w WHERE w.entry_id = r.id)
 ELSE r.resident_id END AS author_id
 FROM survey_homes h JOIN properties p ON p.id = h.property_id JOIN estates e ON e.id = p.estate_id

@@ -25,7 +25,8 @@ OR EXISTS (SELECT 1 FROM survey_answers a WHERE a.survey_id = s.id)
 OR EXISTS (SELECT 1 FROM survey_papers p WHERE p.survey_id = s.id AND p.content <> '')) ORDER BY s.id LIMIT 1`
 	partsKept      = "SELECT * FROM survey_tallies WHERE survey_id = ? AND id <> ?"
 	replaceTally   = "UPDATE survey_tallies SET state = ? WHERE id = ?"
-	eraseResponses = `UPDATE survey_responses SET answers = '{}', sealed = '' WHERE id IN (SELECT id FROM (
+	eraseResponses = `UPDATE survey_responses SET answers = '{}', sealed = '', unread_since = NULL
+WHERE id IN (SELECT id FROM (
 SELECT id FROM survey_responses WHERE survey_id = ? AND (answers <> '{}' OR sealed <> '')
 LIMIT 500) AS due)`
 	eraseAnonymous = `DELETE FROM survey_answers WHERE id IN (SELECT id FROM (SELECT id FROM survey_answers
@@ -154,8 +155,8 @@ func ForgetResident(tx *gorm.DB, residentID string) error {
 	if err := tx.Raw(encrypted, residentID).Scan(&surveys).Error; err != nil {
 		return fmt.Errorf("find the answers of a resident who leaves: %w", err)
 	}
-	err := tx.Exec("UPDATE survey_responses SET resident_id = '', sealed = '' WHERE resident_id = ?", residentID).Error
-	if err != nil {
+	const forget = "UPDATE survey_responses SET resident_id = '', sealed = '', unread_since = NULL WHERE resident_id = ?"
+	if err := tx.Exec(forget, residentID).Error; err != nil {
 		return fmt.Errorf("erase the answers of a resident who leaves: %w", err)
 	}
 	return figurelog.Record(tx, figurelog.Survey, surveys...)

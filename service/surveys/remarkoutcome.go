@@ -144,6 +144,11 @@ func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("store the outcome of a remark in survey %s: %w", surveyID, err)
 	}
+	if r.CaseID != "" && r.UnreadKey != "" {
+		if _, err := markRead(tx, surveyID, r.UnreadKey); err != nil {
+			return err
+		}
+	}
 	isOtherTask := func(other Remark) bool { return other.IsTask && other.Digest != r.Digest }
 	if !r.IsTask || slices.ContainsFunc(ofHome, isOtherTask) {
 		return nil

@@ -31,12 +31,14 @@ type Remark struct {
 	Digest       string   `json:"digest,omitempty" doc:"a hash that identifies the remark's text; send it as digest when deciding on the remark"`
 	NoDanger     bool     `json:"no_danger,omitempty" doc:"true if the street has ruled out a danger in this remark"`
 	IsTask       bool     `json:"task,omitempty" doc:"true if the remark is an open task for staff, which ends when a case is filed from it or its danger is ruled out"`
+	UnreadKey    string   `json:"unread_key,omitempty" doc:"set until a clerk has been through this remark or filed a case from it; send it in unread_keys"`
 
 	AnsweredAt    time.Time `json:"-"`
 	Stairwell     string    `json:"-"`
 	AuthorID      string    `json:"-"` // empty for a paper
 	IsOwnersPaper bool      `json:"-"`
 	homeHasTask   bool
+	responseID    string // empty for a waiting answer
 }
 
 // Remarks is a page of the survey responses that express dissatisfaction or have free text. Those that mention a danger
@@ -45,6 +47,8 @@ type Remarks struct {
 	Items        []Remark `json:"items"`
 	Total        int      `json:"total"`
 	Dissatisfied int      `json:"dissatisfied" doc:"the number of remarks, out of total, whose grade is dissatisfied or very dissatisfied"`
+	Unread       int      `json:"unread,omitempty" doc:"the number of remarks, out of total, that have an unread_key"`
+	FirstUnread  int      `json:"first_unread,omitempty" doc:"the position of the first such remark in the whole list, counted from 1"`
 	Graded       string   `json:"graded,omitempty" doc:"the code of the question from which each item's grade is taken"`
 	Erased       []Remark `json:"erased_dangers,omitempty" doc:"the homes whose remark mentioned a danger and was replaced or erased before staff decided on it"`
 
@@ -142,13 +146,19 @@ func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []op
 		r := d.newRemark(questions, answers, d.AnsweredAt)
 		r.AuthorID = d.AuthorID
 		r.IsOwnersPaper = d.Channel == model.SurveyAtDoor && d.Relation == model.RelationOwner
-		if grade, isGiven := answers[graded.Code]; isGiven {
-			r.Grade = opinion.FormatAnswer(&graded, grade)
-			r.Dissatisfied = grade.Text == "dissatisfied" || grade.Text == "very_dissatisfied"
-		}
+		r.responseID = d.ID
+		r.UnreadKey = newUnreadKey(&d.SurveyResponse)
+		r.setGrade(graded, answers)
 		all = append(all, r)
 	}
 	return all, nil
+}
+
+func (r *Remark) setGrade(graded opinion.Question, answers opinion.Answers) {
+	if grade, isGiven := answers[graded.Code]; isGiven {
+		r.Grade = opinion.FormatAnswer(&graded, grade)
+		r.Dissatisfied = grade.Text == "dissatisfied" || grade.Text == "very_dissatisfied"
+	}
 }
 
 // findGraded returns the satisfaction question that identifies dissatisfied respondents, or the zero value if there is
@@ -196,6 +206,12 @@ func sortRemarks(all []Remark) (list Remarks) {
 	}
 	list.Items = slices.Concat(dangers, dissatisfied, others)
 	list.Total = len(list.Items)
+	for i, r := range slices.Backward(list.Items) {
+		if r.UnreadKey != "" {
+			list.Unread++
+			list.FirstUnread = i + 1
+		}
+	}
 	return list
 }
 

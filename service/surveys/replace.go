@@ -15,11 +15,14 @@ const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND 
 
 // insertResponse stores the single response of a household or person, replacing an earlier one where that is allowed.
 // The caller must have locked the home's row.
-func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
+func (s *Service) insertResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyResponse) error {
 	var earlier model.SurveyResponse
 	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
 	if errors.Is(err, gorm.ErrRecordNotFound) {
 		row.Version = 1
+		if err := s.flagRemark(v, row, nil); err != nil {
+			return err
+		}
 		if err := tx.Create(row).Error; err != nil {
 			return fmt.Errorf("keep an answer of survey %s: %w", row.SurveyID, err)
 		}
@@ -39,20 +42,24 @@ func (s *Service) insertResponse(tx *gorm.DB, row *model.SurveyResponse) error {
 	if !overridesAccepted && row.Channel != model.SurveyAccepted {
 		row.ID = earlier.ID
 	}
-	if err := s.overwriteResponse(tx, &earlier, row); err != nil || !overridesAccepted {
+	if err := s.overwriteResponse(tx, v, &earlier, row); err != nil || !overridesAccepted {
 		return err
 	}
 	return s.AcceptedChanged(tx, earlier.ID, false)
 }
 
 // overwriteResponse stores row in the place of earlier, as the next version.
-func (s *Service) overwriteResponse(tx *gorm.DB, earlier, row *model.SurveyResponse) error {
+func (s *Service) overwriteResponse(tx *gorm.DB, v *model.Survey, earlier, row *model.SurveyResponse) error {
 	row.Version = earlier.Version + 1
+	if err := s.flagRemark(v, row, earlier); err != nil {
+		return err
+	}
 	err := tx.Table("survey_responses").Where("id = ?", earlier.ID).UpdateColumns(map[string]any{
 		"id": row.ID, "property_id": row.PropertyID, "resident_id": row.ResidentID, "estate_id": row.EstateID,
 		"building_id": row.BuildingID, "unit_id": row.UnitID, "floor_group": row.FloorGroup, "relation": row.Relation,
 		"channel": row.Channel, "answers": row.Answers, "sealed": row.Sealed, "version": row.Version, "late": row.Late,
 		"entered_by": row.EnteredBy, "answered_at": row.AnsweredAt, "updated_at": row.UpdatedAt,
+		"unread_since": row.UnreadSince,
 	}).Error
 	if err != nil {
 		return fmt.Errorf("replace an answer of survey %s: %w", row.SurveyID, err)
@@ -181,5 +188,5 @@ func (s *Service) restoreReplaced(tx *gorm.DB, v *model.Survey,
 	row.EnteredBy = was.EnteredBy
 	row.AnsweredAt = was.AnsweredAt
 	row.UpdatedAt = s.Now()
-	return &row, s.overwriteResponse(tx, removed, &row)
+	return &row, s.overwriteResponse(tx, v, removed, &row)
 }

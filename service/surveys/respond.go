@@ -237,7 +237,7 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 			return err
 		}
 	}
-	if err := s.insertResponse(tx, row); err != nil {
+	if err := s.insertResponse(tx, v, row); err != nil {
 		return err
 	}
 	return s.afterResponse(tx, v, questions, row, answers)

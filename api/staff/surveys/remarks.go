@@ -33,6 +33,15 @@ func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *st
 	return api.Answer(list), err
 }
 
+func (h *handlers) markRemarksRead(ctx context.Context, survey *model.Survey, in *struct {
+	SurveyPath
+	Body struct {
+		Keys []string `json:"unread_keys" minItems:"1" maxItems:"200" doc:"the unread_key of each remark that the clerk has read"`
+	}
+}) (*api.Nothing, error) {
+	return nil, h.Surveys.MarkRemarksRead(ctx, api.Caller(ctx), survey, in.Body.Keys)
+}
+
 type decidedRemark struct {
 	CaseID string `json:"complaint_id,omitempty" doc:"the id of the case that was filed from the remark"`
 }

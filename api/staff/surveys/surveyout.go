@@ -3,6 +3,7 @@ package surveys
 import (
 	"context"
 	"io"
+	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
@@ -34,6 +35,10 @@ func (h *handlers) registerSurveyOutputs(a *api.API) {
 	api.HandleOn(a, h.onSurvey(staff.PostRoute("/surveys/{id}/remarks/{property_id}", staff.SurveysTag,
 		"make a home's remark its author's case, or rule out its danger; a repeat changes nothing",
 		model.ExportSurveys)), h.decideRemark)
+	read := h.onSurvey(staff.PostRoute("/surveys/{id}/remarks", staff.SurveysTag,
+		"record that a clerk has been through some remarks; a repeat changes nothing", model.ExportSurveys))
+	read.Status = http.StatusNoContent
+	api.HandleOn(a, read, h.markRemarksRead)
 }
 
 func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.List[surveys.Template]], error) {

@@ -94,7 +94,7 @@ test('a danger leads from the day’s tasks to its door and words, and becomes a
   const { page } = await at('community', '/today')
   await page.getByText('问卷留言可能有险情').waitFor()
   await inspect(page, 'survey-page-task')
-  await page.locator(`a[href$="${path}?do=read_results"]`).click()
+  await page.locator(`a[href$="${path}?do=read_results"]`).first().click()
   await page
     .getByRole('row', { name: /1栋1单元301 非常不满意 可能有险情/ })
     .getByRole('button')

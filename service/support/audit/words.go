@@ -27,7 +27,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"answer_request": "答复申请", "apply": "存入", "approve_representation": "认可代表", "assign": "分配", "bar": "禁止代理",
 	"back_up": "备份", "request_backup": "请求备份", "set_backup_folder": "设置备份目录",
 	"take_backup_place": "接管备份位置", "replace_server": "替换原服务器", "accept_loss": "确认文件无法找回",
-	"file_remark": "留言转为反映", "rule_out_remark": "确认留言不是险情",
+	"read_remarks": "看过问卷留言", "file_remark": "留言转为反映", "rule_out_remark": "确认留言不是险情",
 	"accept_answer": "计入手机作答", "refuse_answer": "不计入手机作答",
 	"accept_settings": "确认沿用本机配置", "restore_files": "取回密钥和上传文件", "end_rehearsal": "演练转为正式使用",
 	"set_backup_mode": "设置备份方式", "test_robot": "测试群机器人",

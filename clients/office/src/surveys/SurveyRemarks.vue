@@ -44,6 +44,20 @@ const decide = useAction(async ({ property_id, digest }: Schema['SurveysRemark']
   }
 })
 
+const unreadKeys = computed(() => data.value?.items.flatMap((remark) => remark.unread_key ?? []) ?? [])
+
+function turnToUnread(): void {
+  if (data.value?.first_unread) page.value = Math.ceil(data.value.first_unread / SIZE)
+}
+
+// Only the rows in sight are marked, so a remark that has arrived since stays a task.
+const markRead = useAction(async () => {
+  const body = { unread_keys: unreadKeys.value }
+  await want(api.POST('/api/v1/staff/surveys/{id}/remarks', { params: { path: { id } }, body }))
+  await refresh()
+  turnToUnread()
+})
+
 // A second click could hit whatever has moved into the button's place.
 function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome: 'case' | 'no_danger'): void {
   if (click.detail < 2) void decide.run(remark, outcome)
@@ -89,6 +103,7 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
               <span v-if="remark.no_danger" class="tag">街道确认不是险情</span>
               <span v-else-if="remark.danger" class="tag late"><LineIcon name="triangle-alert" /> 可能有险情</span>
               <span v-if="remark.waiting" class="tag wait">手机作答，未核对</span>
+              <span v-if="remark.unread_key" class="tag wait">没看过</span>
               <span class="text">{{ remark.words.join('\n') }}</span>
             </td>
             <td class="n">
@@ -115,6 +130,14 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
           </tr>
         </tbody>
       </table>
+      <ActionNote :refused="markRead.refused.value" />
+      <p v-if="data!.unread" class="unread">
+        还有 {{ count(data!.unread) }} 条没看过。看完以后，今日待办不再提醒。
+        <button v-if="unreadKeys.length" :disabled="markRead.busy.value" @click="$event.detail < 2 && markRead.run()">
+          这一页看过了
+        </button>
+        <button v-else @click="turnToUnread">翻到没看过的</button>
+      </p>
       <PageTurner v-if="data!.total > SIZE" v-model="page" :total="data!.total" :size="SIZE" />
     </LoadState>
   </StepCard>
@@ -127,7 +150,8 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
 .card.remarks :deep(.body) {
   padding: 0 20px;
 }
-.told {
+.told,
+.unread {
   margin: 8px 0;
 }
 .t td b {
