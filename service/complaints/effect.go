@@ -45,6 +45,7 @@ func (d *runningStep) applyStep() error {
 	case complaint.Rate:
 		d.setRating(c.DepartmentCode)
 		d.step.Detail = ratingOf(c.Stars, c.Resolved)
+		c.UntoldSince = nil // Whoever rates the answer knows it.
 	case complaint.CallBack:
 		return d.callBack()
 	case complaint.Reopen:

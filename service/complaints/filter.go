@@ -40,6 +40,7 @@ type Filter struct {
 	EstateID   string
 	PropertyID string // only cases reported by residents bound to this home
 	LiftPlanID string // objections to this plan
+	TasksOnly  bool   // without the cases whose reporter is satisfied; their call-back (回访) is no task
 	Named      bool   // only cases that are not anonymous
 	Area       string // exactly this area, none below it
 	Kind       model.CaseKind
@@ -113,6 +114,9 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 	if f.Open {
 		q.index = openIndex
 		q.where("c.status IN ?", openStates())
+	}
+	if f.TasksOnly {
+		q.where("NOT (c.status = ? AND c.resolved = 1 AND (c.stars = 0 OR c.stars >= ?))", complaint.Rated, satisfiedStars)
 	}
 	if f.Named {
 		q.where("c.anonymous = 0")

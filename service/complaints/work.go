@@ -24,7 +24,7 @@ func (s *Service) CountWork(ctx context.Context, caller model.Caller, lists ...W
 	places := map[Work][]PlaceCount{}
 	cases, estates := map[string]bool{}, map[string]bool{}
 	for _, work := range lists {
-		q := s.newListQuery(caller, Filter{Work: work})
+		q := s.newListQuery(caller, Filter{Work: work, TasksOnly: true})
 		var found []placedCase
 		overdue, args := s.selectOverdue(work)
 		query := "SELECT c.id, c.estate_id, c.building, " + overdue + " AS overdue " + s.fromCases(q) +

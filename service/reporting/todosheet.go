@@ -246,7 +246,7 @@ func (s *Service) addCaseTasks(ctx context.Context, caller model.Caller, at *Est
 	printed := map[string]bool{}
 	for _, work := range listCaseWork(caller) {
 		w := caseWork[slices.IndexFunc(caseWork, func(w caseList) bool { return w.work == work })]
-		rows, err := s.listAllCases(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID})
+		rows, err := s.listAllCases(ctx, caller, complaints.Filter{Work: w.work, EstateID: at.ID, TasksOnly: true})
 		if err != nil {
 			return err
 		}
