@@ -14,6 +14,7 @@ export const router = createRouter({
     { path: '/motions/new', component: () => import('./motions/MotionDraft.vue'), meta: { stays: 'draft' } },
     { path: '/motions/:id/draft', component: () => import('./motions/MotionDraft.vue'), props: true, meta: { stays: 'draft' } },
     { path: '/motions/:id', component: () => import('./motions/MotionPage.vue'), props: true },
+    { path: '/motions/:id/roll-reports', component: () => import('./motions/RollReportsPage.vue'), props: true },
     { path: '/motions/:id/calls', component: () => import('./reach/CallPage.vue'), props: true },
     { path: '/motions/:id/:part(papers|checks|conflicts|receipts)', redirect: (to) => ({ path: '/motions/' + to.params.id, query: { ...to.query, ...SENT_LINKS[String(to.params.part)] } }) },
     { path: '/assemblies/new', component: () => import('./assemblies/AssemblyDraft.vue'), meta: { stays: 'assembly' } },

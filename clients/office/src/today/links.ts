@@ -19,7 +19,7 @@ const LISTS: Partial<Record<Job['code'], string>> = {
 /** What follows a vote's address for the work that its page may not open by itself. */
 const VOTE_PAGES: Partial<Record<Job['code'], string>> = {
   papers: '?do=check_papers', paper_readings: '?do=enter_papers',
-  conflicts: '?tab=conflicts', disputes: '?tab=conflicts', roll_reports: '/draft',
+  conflicts: '?tab=conflicts', disputes: '?tab=conflicts', roll_reports: '/roll-reports',
 }
 
 /** Each place of these is a task of its own, which its title names. */
@@ -32,7 +32,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
   if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (code === 'estate_expenses') return `/funds/estate/${place.estate_id}?do=record_expenses`
-  if (code === 'survey_dangers') return `/surveys/${place.survey_id}?do=read_results`
+  if (place.survey_id) return `/surveys/${place.survey_id}?do=read_results`
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id
   if (code === 'said_paid' && place.unit_id) return `/lifts/${place.unit_id}?plan=${place.lift_plan_id}&do=collect_payments`
