@@ -331,7 +331,7 @@ func (s *Server) addReporting(o Options) {
 	s.Reporting.RegisterExport(s.Jobs)
 	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Clock: o.Now,
-		Waiting: s.Waiting, Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
+		Words: labelsByList(), Waiting: s.Waiting, Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
 
 func (s *Server) addDoubts(o Options) {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"gongdi/model"
 	"gongdi/model/rule/assess"
@@ -120,6 +121,18 @@ func Words() map[string]WordList {
 	}
 	return all
 }
+
+// labelsByList returns Words as a map from each list's name to its labels by code. Callers must not change it.
+var labelsByList = sync.OnceValue(func() map[string]map[string]string {
+	lists := map[string]map[string]string{}
+	for name, list := range Words() {
+		lists[name] = map[string]string{}
+		for _, w := range list {
+			lists[name][w.Code] = w.Text
+		}
+	}
+	return lists
+})
 
 // homeWords returns the code lists and Chinese labels for homes, owners and bindings.
 func homeWords() map[string]WordList {

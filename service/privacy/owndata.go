@@ -32,6 +32,8 @@ type Service struct {
 	store.Clock
 	// Retention is how long most personal data is stored after it is no longer needed. Zero means three years.
 	Retention time.Duration
+	// Words holds the Chinese labels of the API's codes, by list and code.
+	Words map[string]map[string]string
 
 	erased time.Time
 }
@@ -89,7 +91,7 @@ JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id` 
 		map[string]vault.Field{"name": "owner.name", "document": "owner.document", "phone": "owner.phone",
 			"certificate": "property.certificate", "address": "owner.address"}},
 	{"paper_ballots", `SELECT DISTINCT m.title AS motion, v.version, v.channel, v.choice, v.items, v.comment,
-v.signed_on, v.received_at, v.standing, v.cast_at ` + ownBallots +
+v.marks, v.signed_on, v.received_at, v.standing, v.cast_at, ` + motionForm + " " + ownBallots +
 		`JOIN ballots v ON v.motion_id = p.motion_id AND v.voter_id = p.voter_id AND v.channel <> 'online' AND v.word = ''
 AND v.confirms = 0` + ofOwner + " ORDER BY v.cast_at", map[string]vault.Field{"comment": "ballot.comment"}},
 	{"visits", "SELECT DISTINCT m.title AS motion, v.result, v.note, v.at " + ownBallots +
@@ -114,7 +116,7 @@ FROM ` + registry.ActiveBindingsNow + ` b JOIN notice_reads r ON r.property_id =
 JOIN notices n ON n.id = r.notice_id JOIN properties p ON p.id = r.property_id
 WHERE b.resident_id = @id ORDER BY r.read_at`, nil},
 	{"ballots", `SELECT m.title AS motion, b.version, b.channel, b.choice, b.items, b.comment, b.relation, b.proof,
-b.marks, b.cast_at
+b.marks, b.cast_at, ` + motionForm + `
 FROM ballots b JOIN motions m ON m.id = b.motion_id WHERE b.resident_id = @id AND b.word = '' AND b.confirms = 0
 ORDER BY b.cast_at`, map[string]vault.Field{"comment": "ballot.comment"}},
 	{"words_on_ballots", `SELECT m.title AS motion, CASE WHEN b.word = '' THEN 'confirm' ELSE b.word END AS word,
@@ -210,25 +212,32 @@ WHERE a.resident_id = @id ORDER BY 1`, nil},
 	{"top_ups", `SELECT p.label AS home, t.part, t.accepted_on, t.declined FROM top_ups t
 JOIN pledges p ON p.id = t.pledge_id
 WHERE t.resident_id = @id ORDER BY t.id`, nil},
-	{"survey_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
+	{"survey_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at,
+s.questions AS form_questions
 FROM survey_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,
 		map[string]vault.Field{"words": "survey_response.sealed"}},
-	{"replaced_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at
+	{"replaced_responses", `SELECT s.title, r.relation, r.answers, r.sealed AS words, r.version, r.answered_at,
+s.questions AS form_questions
 FROM replaced_responses r JOIN surveys s ON s.id = r.survey_id WHERE r.resident_id = @id ORDER BY r.answered_at`,
 		map[string]vault.Field{"words": "survey_response.sealed"}},
-	{"survey_forms", `SELECT s.title, b.version AS ballot_version, f.answers, f.sealed AS words, f.laid_at
+	{"survey_forms", `SELECT s.title, b.version AS ballot_version, f.answers, f.sealed AS words, f.laid_at,
+s.questions AS form_questions
 FROM ballots b JOIN survey_forms f ON f.id = b.form_id JOIN surveys s ON s.id = f.survey_id
 WHERE b.resident_id = @id ORDER BY b.cast_at`, map[string]vault.Field{"words": "survey_response.sealed"}},
-	{"survey_drafts", `SELECT s.title, d.content, d.updated_at FROM begun_responses d
+	{"survey_drafts", `SELECT s.title, d.content, d.updated_at, s.questions AS form_questions FROM begun_responses d
 JOIN surveys s ON s.id = d.survey_id WHERE d.resident_id = @id ORDER BY d.updated_at`,
 		map[string]vault.Field{"content": "survey_draft.content"}},
 	{"waiting_answers", `SELECT COALESCE(m.title, q.title) AS title, p.label AS home, w.state, w.content, w.relation,
-w.name, w.phone, w.answered_at, w.decided_at FROM ` + answercount.Tables + " WHERE w.resident_id = @id ORDER BY w.id",
+w.name, w.phone, w.answered_at, w.decided_at, m.items AS form_items,
+COALESCE(q.questions, (SELECT f.questions FROM surveys f WHERE f.motion_id = m.id LIMIT 1)) AS form_questions
+FROM ` + answercount.Tables + " WHERE w.resident_id = @id ORDER BY w.id",
 		map[string]vault.Field{"content": "waiting_answer.content", "name": "binding.name", "phone": "binding.phone"}},
 	{"anonymous_surveys", `SELECT s.title FROM survey_participants p JOIN surveys s ON s.id = p.survey_id
 WHERE p.party_id = @id ORDER BY s.title`, nil},
-	{"data_requests", `SELECT words, status, answer, at, answered_at FROM data_requests WHERE resident_id = @id
-ORDER BY at`, map[string]vault.Field{"words": "data_request.words", "answer": "data_request.answer"}},
+	{"data_requests", `SELECT e.name AS estate, p.label AS home, r.words, r.status, r.answer, r.at, r.answered_at
+FROM data_requests r JOIN properties p ON p.id = r.property_id JOIN estates e ON e.id = p.estate_id
+WHERE r.resident_id = @id ORDER BY r.at`,
+		map[string]vault.Field{"words": "data_request.words", "answer": "data_request.answer"}},
 	{"evidence_requests", `SELECT m.title AS motion, r.reason, r.status, r.answer, r.at, r.answered_at
 FROM evidence_requests r JOIN motions m ON m.id = r.motion_id WHERE r.resident_id = @id ORDER BY r.at`,
 		map[string]vault.Field{"reason": "evidence_request.reason", "answer": "evidence_request.answer"}},
@@ -246,6 +255,8 @@ WHERE owner_kind = 'resident' AND owner_id = @id ORDER BY created_at`, nil},
 type Copy struct {
 	At   time.Time                   `json:"at"`
 	Kept map[string][]map[string]any `json:"kept" doc:"the personal data stored about the resident, as a list of records for each kind of data"`
+
+	Sections []Section `json:"sections" doc:"the kinds of data in kept that have records, in Chinese words for the resident to read"`
 }
 
 // CopyOf returns a copy of the personal data stored about a resident. Uploaded files are listed without their content.
@@ -266,7 +277,11 @@ func (s *Service) CopyOf(ctx context.Context, residentID string) (Copy, error) {
 	if err := s.copyEndedBindings(ctx, residentID, out); err != nil {
 		return out, err
 	}
-	return out, s.copyHomeData(ctx, residentID, out)
+	if err := s.copyHomeData(ctx, residentID, out); err != nil {
+		return out, err
+	}
+	err = s.addSections(&out)
+	return out, err
 }
 
 func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]any) ([]map[string]any, error) {

@@ -60,19 +60,19 @@ func (s *Service) PapersOf(id string) model.About { return requestPapers(id) }
 // DecryptedRequest is a resident's data correction request, decrypted for staff.
 type DecryptedRequest struct {
 	model.DataRequest
-	Label, Said string
-	Papers      []string `gorm:"-"`
+	Estate, Label, Said string
+	Papers              []string `gorm:"-"`
 }
 
 const requestsFrom = `FROM data_requests r JOIN properties p ON p.id = r.property_id
-WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
+JOIN estates e ON e.id = p.estate_id WHERE r.area_code BETWEEN ? AND (? = '' OR r.status = ?)`
 
 // Requests returns a page of the data correction requests in the caller's area, oldest first.
 func (s *Service) Requests(ctx context.Context, caller model.Caller, status model.DataRequestStatus, offset,
 	limit int) ([]DecryptedRequest, int64, error) {
 	db := s.DB.Read(ctx)
 	rows, total, err := store.Page[DecryptedRequest](db, store.List{
-		Of: "requests", Columns: "r.*, p.label", From: requestsFrom, Order: "r.at, r.id",
+		Of: "requests", Columns: "r.*, e.name AS estate, p.label", From: requestsFrom, Order: "r.at, r.id",
 		Args: []any{access.Area(caller.AreaCode), status, status},
 	}, offset, limit)
 	if err != nil {

@@ -14,12 +14,13 @@ type SessionHandlers struct{ Identity *identity.Service }
 
 // SessionBody is one log-in session.
 type SessionBody struct {
-	ID        string    `json:"id"`
-	Device    string    `json:"device"`
-	Current   bool      `json:"current" doc:"true if this is the session that made the request"`
-	CreatedAt time.Time `json:"created_at"`
-	SeenAt    time.Time `json:"seen_at" doc:"when the session was last used, accurate to about a minute"`
-	ExpiresAt time.Time `json:"expires_at"`
+	ID         string    `json:"id"`
+	Device     string    `json:"device"`
+	DeviceName string    `json:"device_name" example:"苹果手机" doc:"the device in everyday Chinese"`
+	Current    bool      `json:"current" doc:"true if this is the session that made the request"`
+	CreatedAt  time.Time `json:"created_at"`
+	SeenAt     time.Time `json:"seen_at" doc:"when the session was last used, accurate to about a minute"`
+	ExpiresAt  time.Time `json:"expires_at"`
 }
 
 // LogOut logs out the caller's current session.
@@ -36,7 +37,7 @@ func (d SessionHandlers) List(ctx context.Context, _ *struct{}) (*api.Body[api.L
 	}
 	return api.Answer(api.AllOf(sessions, func(s model.Session) SessionBody {
 		return SessionBody{
-			ID: s.ID, Device: s.Device, Current: s.ID == caller.SessionID,
+			ID: s.ID, Device: s.Device, DeviceName: identity.NameDevice(s.Device), Current: s.ID == caller.SessionID,
 			CreatedAt: s.CreatedAt, SeenAt: s.SeenAt, ExpiresAt: s.ExpiresAt,
 		}
 	})), nil

@@ -7,13 +7,12 @@ import Screen from '../../parts/Screen.vue'
 import { inWechatBrowser } from '../../platform/login'
 import { saveText } from '../../platform/save'
 import { onPageLoad } from '../../platform/params'
-import { listsOf } from '../../words/owndata'
 
 // Not kept on the phone: it is everything at once.
 const copy = ref<Schema['PrivacyCopy']>()
 const failed = ref<Refused | Unanswered>()
 const opened = ref('')
-const lists = computed(() => listsOf((copy.value?.kept ?? {}) as Record<string, unknown>))
+const lists = computed(() => copy.value?.sections ?? [])
 async function load() {
   try {
     copy.value = await call('get', '/api/v1/me/data', {})
@@ -36,7 +35,7 @@ onPageLoad(load)
       </button>
       <template v-if="opened === l.name">
         <view v-for="(entry, i) in l.entries" :key="i" class="facts entry">
-          <template v-for="f in entry" :key="f.name"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
+          <template v-for="(f, line) in entry" :key="line"><view class="name">{{ f.name }}</view><view class="value">{{ f.value }}</view></template>
         </view>
       </template>
     </view>
@@ -49,4 +48,6 @@ onPageLoad(load)
 <style>
 .paper.kept { margin-top: 10px; }
 .entry { padding-bottom: 16px; }
+.entry + .entry { margin-top: 0; padding-top: 16px; border-top: 1px solid var(--line); }
+.entry .value { min-width: 0; overflow-wrap: anywhere; }
 </style>

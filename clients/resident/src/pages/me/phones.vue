@@ -8,7 +8,6 @@ import { onPageLoad } from '../../platform/params'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { moment } from '../../words/dates'
-import { deviceName } from '../../words/device'
 
 const { data, failed, show } = useQuery(() => 'phones', () => call('get', '/api/v1/me/sessions', {}))
 const ended = ref('')
@@ -21,10 +20,10 @@ function end(id: string) {
 </script>
 <template>
   <Opening v-if="!data" title="登录的手机" :failed="failed" @again="show" />
-  <Screen v-else title="登录的手机" who="登录着的手机" :aloud="data.items.map((s) => deviceName(s.device))">
+  <Screen v-else title="登录的手机" who="登录着的手机" :aloud="data.items.map((s) => s.device_name)">
     <view v-if="refused || held" class="lead now">{{ refused || '还没有退出，有网时会自动退' }}</view>
     <view v-for="s in data.items" :key="s.id" class="paper">
-      <view class="strong">{{ deviceName(s.device) }}{{ s.current ? '（就是这部）' : '' }}</view>
+      <view class="strong">{{ s.device_name }}{{ s.current ? '（就是这部）' : '' }}</view>
       <view class="small">{{ moment(s.seen_at) }}用过</view>
       <button v-if="!s.current" class="more" @click="end(s.id)">不认识，退出 ›</button>
     </view>
