@@ -243,6 +243,7 @@ schemas:
     payments: 待缴的款项；已核实的家属也能看到本户的
     other_bills: 没有期限、已说交了或正在复核的款项
     balances: 电梯结算后未了结、又不属于待缴款的差额
+    places: 在几个小区有房时，本页各事项所属的小区、楼栋、单元或房屋
     collections: 按户筹资中我家的金额
     disruptions: 今明两天的停水停电和施工
     renewals: 小区的改造进展

@@ -52,6 +52,8 @@ type homeBody struct {
 	Scrutinies  []authority.Scrutiny   `json:"scrutinies" doc:"the motions whose paper ballots the caller checks as a scrutineer (监票人)"`
 	Site        system.Site            `json:"site"`
 
+	Places map[string]string `json:"places,omitempty" doc:"if the caller has homes in several estates: for the id of each vote, notice, survey or case on this screen, the id of the estate, building, stairwell, home or area to which it belongs"`
+
 	currentNoticeIDs []string // IDs of current notices, also of those that Notices leaves out
 	openPurposeIDs   []string // IDs of the lift plans and estates for which the caller has money to pay or to get back
 }
@@ -162,6 +164,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{plan.HasHouseholdRequests, h.addHouseholdRequests},
 		{true, addTaskSteps},
 		{true, markRunningTargets},
+		{true, h.addPlaces},
 		{plan.HasUnread, h.addUnread},
 	}
 	for _, part := range parts {

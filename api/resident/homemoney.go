@@ -17,10 +17,11 @@ type paymentBody struct {
 }
 
 type openBalanceBody struct {
-	PledgeID string       `json:"pledge_id"`
-	Label    string       `json:"label" doc:"the label of the home"`
-	Balance  quantity.Fen `json:"balance_fen" doc:"the open balance, in fen; a negative amount is a refund"`
-	Outdated bool         `json:"outdated,omitempty" doc:"true if the settlement is out of date; balance_fen is then the refund owed according to today's ledger"`
+	PledgeID   string       `json:"pledge_id"`
+	PropertyID string       `json:"property_id"`
+	Label      string       `json:"label" doc:"the label of the home"`
+	Balance    quantity.Fen `json:"balance_fen" doc:"the open balance, in fen; a negative amount is a refund"`
+	Outdated   bool         `json:"outdated,omitempty" doc:"true if the settlement is out of date; balance_fen is then the refund owed according to today's ledger"`
 }
 
 func (h *handlers) addPayments(ctx context.Context, r homeReader, body *homeBody) error {
@@ -53,7 +54,8 @@ func (b *homeBody) addBill(p *funds.PledgeView) {
 		}
 	}
 	if balance := p.Standing.OpenBalance(); balance != 0 {
-		b.Balances = append(b.Balances, openBalanceBody{p.ID, p.Label, balance, p.Standing.Settlement.Outdated})
+		b.Balances = append(b.Balances, openBalanceBody{PledgeID: p.ID, PropertyID: p.PropertyID, Label: p.Label,
+			Balance: balance, Outdated: p.Standing.Settlement.Outdated})
 	}
 }
 

@@ -93,7 +93,26 @@ func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.
 	for i := range inbox.Body.Items {
 		applyDuty(&inbox.Body.Items[i], home.Next)
 	}
-	return inbox, nil
+	if !home.hasSeveralEstates() {
+		return inbox, nil
+	}
+	return inbox, h.placeMessages(ctx, inbox.Body.Items)
+}
+
+// placeMessages sets the place of each message. A message about an estate or a stairwell has that as its place.
+func (h *handlers) placeMessages(ctx context.Context, all []accountbody.MessageBody) error {
+	var ids []string
+	for _, m := range all {
+		ids = append(ids, m.About.ID)
+	}
+	places, err := h.Reporting.FindPlaces(ctx, ids)
+	for i, m := range all {
+		all[i].PlaceID = places[m.About.ID]
+		if slices.Contains([]string{"estate", "works", "unit", "property"}, m.About.Type) {
+			all[i].PlaceID = m.About.ID
+		}
+	}
+	return err
 }
 
 func applyDuty(m *accountbody.MessageBody, steps []nextStep) {

@@ -18,13 +18,16 @@ type ownObjection struct {
 	Status   model.ObjectionStatus `json:"status" enum:"@objection_status"`
 	Overdue  bool                  `json:"overdue" doc:"true if the deadline for answering the objection has passed without an answer"`
 	At       time.Time             `json:"at"`
+
+	PropertyID string `json:"property_id,omitempty" doc:"the id of the home for which the caller objected"`
 }
 
 func (h *handlers) listOwnObjections(ctx context.Context) (bodies []ownObjection, _ error) {
 	all, err := h.Notices.ListOwnObjections(ctx, api.Caller(ctx).ID)
 	for _, o := range all {
 		bodies = append(bodies, ownObjection{ID: o.ID, NoticeID: o.NoticeID, Title: roster.MaskNumbersIn(o.Title),
-			Text: o.Said, Status: o.Status, Overdue: h.Notices.IsUnansweredLate(o.Objection), At: o.At})
+			Text: o.Said, Status: o.Status, Overdue: h.Notices.IsUnansweredLate(o.Objection), At: o.At,
+			PropertyID: o.PropertyID})
 	}
 	return bodies, err
 }

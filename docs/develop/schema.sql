@@ -2813,13 +2813,15 @@ CREATE TABLE survey_responses (
   entered_by VARCHAR(26) NOT NULL,
   answered_at DATETIME(3) NOT NULL,
   updated_at DATETIME(3) NOT NULL,
-  late BOOLEAN NOT NULL DEFAULT FALSE
+  late BOOLEAN NOT NULL DEFAULT FALSE,
+  unread_since DATETIME(3) NULL
 );
 CREATE INDEX survey_responses_estate ON survey_responses (survey_id, estate_id);
 CREATE INDEX survey_responses_latest ON survey_responses (survey_id, updated_at);
 CREATE UNIQUE INDEX survey_responses_party ON survey_responses (survey_id, party_id);
 CREATE INDEX survey_responses_property ON survey_responses (property_id);
 CREATE INDEX survey_responses_resident ON survey_responses (resident_id);
+CREATE INDEX survey_responses_unread ON survey_responses (unread_since);
 
 CREATE TABLE survey_tallies (
   id VARCHAR(80) NOT NULL PRIMARY KEY,

@@ -29,6 +29,7 @@ type MessageBody struct {
 	ReadAt *time.Time   `json:"read_at" doc:"when the message was read; for a resident's unopened reminder whose action is no longer pending, equal to at"`
 
 	TargetID string `json:"target_id,omitempty" doc:"for a resident: the target_id of the step in GET /me/home that the message asks for"`
+	PlaceID  string `json:"place_id,omitempty" doc:"for a resident with homes in several estates: the id of the estate, building, stairwell, home or area that the message concerns"`
 }
 
 // MessageAbout identifies the object that a message refers to, such as a motion or a notice.

@@ -33,6 +33,7 @@ func (h *handlers) onRequest(r api.Route) api.Route {
 type requestBody struct {
 	ID         string                  `json:"id"`
 	PropertyID string                  `json:"property_id"`
+	Estate     string                  `json:"estate" doc:"the name of the home's estate"`
 	Label      string                  `json:"label"`
 	Words      string                  `json:"words"`
 	Files      []string                `json:"file_ids"`
@@ -44,7 +45,8 @@ type requestBody struct {
 
 func newRequestBody(r privacy.DecryptedRequest) requestBody {
 	return requestBody{
-		ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: r.Said, Files: r.Papers, Status: r.Status,
+		ID: r.ID, PropertyID: r.PropertyID, Estate: r.Estate, Label: r.Label, Words: r.Said,
+		Files: r.Papers, Status: r.Status,
 		Answer: r.Answer,
 		At:     r.At, AnsweredAt: r.AnsweredAt,
 	}

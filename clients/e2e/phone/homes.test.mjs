@@ -5,7 +5,7 @@ import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { makeEstate, manyBuildings } from './landlord.mjs'
 import { announceOutage, asClerk, liftPlan, residentOf, sign } from './renewal-world.mjs'
-import { ask, login, makePerson, newNumber, phone } from './world.mjs'
+import { ask, bind, login, makePerson, newNumber, phone } from './world.mjs'
 
 const size = { width: 375, height: 667 }
 const inDays = (n) => new Date(Date.now() + n * 86_400_000).toISOString()
@@ -188,4 +188,62 @@ test("a helping child's card leads to the result after the grant has expired", a
   await p.sees('票已经数完')
   await p.tap('知道了')
   await p.sees('刚结束的投票')
+})
+
+test('an owner in two estates reads which is meant, and chooses the home to correct', async (t) => {
+  const [first, second] = [(await makeEstate()).near, (await makeEstate()).near]
+  const owner = await residentOf(first.homes[0].id)
+  await bind(owner.openid, second.homes[0].id)
+  await publishVote('estate', first.estate.id, '您同意修路吗？')
+  await publishVote('estate', second.estate.id)
+  await publishNotice(second.estate, { title: '周六清理楼道' })
+  await announceOutage(second.unit)
+  const p = await phone(t, owner.openid, { size: { width: 375, height: 1300 } })
+  await p.go('home/index')
+  await p.sees('周六清理楼道')
+  await snap(p, 'two-estates')
+  const rowOf = (words) => p.page.locator('.row:visible', { hasText: words }).first().innerText()
+  assert.match(await p.page.locator('.top-card:visible').innerText(), /两套\d+小区 1栋1单元101/)
+  for (const words of ['周六清理楼道', '换水管']) assert.match(await rowOf(words), new RegExp(second.estate.name))
+  const rows = p.page.locator('.row:visible', { hasNotText: /现在的公告|示例业主/ })
+  for (const row of await rows.allInnerTexts()) assert.match(row, /两套\d+小区/)
+  await p.tap('公告')
+  await p.sees('现在的公告')
+  assert.match(await rowOf('周六清理楼道'), new RegExp(second.estate.name))
+
+  await p.go('help/ask')
+  await p.sees('请孩子帮您投哪一票')
+  await snap(p, 'which-ballot')
+  assert.equal((await ask('GET', '/me/grants', undefined, owner.token)).items.length, 0)
+  await p.tap(new RegExp(second.estate.name))
+  await p.sees('发给孩子')
+  const [grant] = (await ask('GET', '/me/grants', undefined, owner.token)).items
+  assert.equal(grant.properties[0].id, second.homes[0].id)
+
+  await p.go('me/index')
+  await p.tap('有错，请社区改')
+  await p.sees('哪一套房子的资料不对')
+  await snap(p, 'which-home')
+  await p.tap(new RegExp(second.estate.name))
+  await p.sees('哪里不对？')
+  await p.type('面积不对')
+  await snap(p, 'correction')
+  await p.tap('交给社区')
+  await p.sees('交给社区了')
+  const { items } = await asClerk('GET', '/data-requests?status=open&page_size=200')
+  const request = items.find((r) => r.property_id === second.homes[0].id)
+  await asClerk('POST', `/data-requests/${request.id}/answer`, { outcome: 'done', answer: '已经改了' })
+  await p.go('inbox/index')
+  await p.sees('您要改的资料有答复了')
+  assert.match(await rowOf('您要改的资料有答复了'), new RegExp(second.estate.name))
+
+  await p.go('me/data')
+  await p.sees('请社区改的资料')
+  for (const section of await p.page.locator('.kept:visible').all()) {
+    await section.locator('.row').click()
+    await section.locator('.value').first().waitFor()
+    const text = await section.innerText()
+    assert.doesNotMatch(text, /[a-z]{2}|未注明/)
+    if (text.startsWith('我的房子')) await snap(p, 'own-data')
+  }
 })

@@ -38,7 +38,7 @@ const typed = { outcome, answer }
         <thead><tr><th>房屋</th><th>异议内容</th><th>日期</th><th>状态</th><td /></tr></thead>
         <tbody>
           <tr v-for="r in requests.data.value.items" :key="r.id">
-            <td><RouterLink :to="'/homes/' + r.property_id">{{ r.label }}</RouterLink></td><td>{{ r.words }} <FileLinks :paths="r.file_ids.map((file) => `/api/v1/staff/data-requests/${r.id}/files/${file}`)" /><br v-if="r.answer" /><small class="soft">{{ r.answer }}</small></td>
+            <td><RouterLink :to="'/homes/' + r.property_id">{{ r.estate }} {{ r.label }}</RouterLink></td><td>{{ r.words }} <FileLinks :paths="r.file_ids.map((file) => `/api/v1/staff/data-requests/${r.id}/files/${file}`)" /><br v-if="r.answer" /><small class="soft">{{ r.answer }}</small></td>
             <td>{{ day(r.at) }}</td><td><span class="tag" :class="r.status === 'open' ? 'wait' : 'none'">{{ CODES.request_status[r.status] }}</span></td><td class="n"><button v-if="r.status === 'open'" :aria-label="'答复' + r.label" @click="open(r)">答复</button>
               <CorrectButton v-else :id="r.id" of="data-requests" :name="r.label" @corrected="requests.refresh" /></td>
           </tr>

@@ -26,9 +26,11 @@ const shown = computed(() => {
 })
 const advice = computed(() => adviceFor(props.kind))
 const homes = readSeenHome()?.homes ?? []
-const community = computed(
-  () => homes.find((home) => home.telephone && (!props.estate || home.estate_id === props.estate))?.telephone,
-)
+// Where the estate is unknown, each of her communities is offered by name.
+const communities = computed(() => {
+  const near = homes.filter((home) => home.telephone && (!props.estate || home.estate_id === props.estate))
+  return near.filter((home, i) => near.findIndex((other) => other.telephone === home.telephone) === i)
+})
 </script>
 <template>
   <view>
@@ -45,6 +47,8 @@ const community = computed(
         打 {{ n.number }}<text class="call-label">{{ n.label }}</text>
       </button>
     </view>
-    <button v-if="community" class="more community-call" @click="dial(community)">打给社区 {{ community }}</button>
+    <button v-for="home in communities" :key="home.id" class="more community-call" @click="dial(home.telephone!)">
+      打给{{ communities.length > 1 ? home.community : '社区' }} {{ home.telephone }}
+    </button>
   </view>
 </template>

@@ -1,5 +1,6 @@
 // What staff entered in one's name, and what became of a denial, in everyday words.
 import type { Schema } from '../api/call'
+import { inEstate } from '../use/estates'
 import { dated } from './dates'
 
 export type Entry = Schema['OwnEntry']
@@ -23,7 +24,8 @@ export const sayDenied = (entry: Entry): { head: string; line: string } => ({
   line: `${dated(entry.entered_at)}登记的“${sayAct(entry)}”`,
 })
 
-export const sayPlace = (entry: Entry): string => `${entry.label}，日期是${dated(entry.signed_on)}`
+export const sayPlace = (entry: Entry): string =>
+  inEstate(entry.property_id, `${entry.label}，日期是${dated(entry.signed_on)}`)
 
 /** sayAnswer returns a denial's state and its explanation; nothing for an entry that nobody has denied. */
 export function sayAnswer(entry: Entry): string[] {

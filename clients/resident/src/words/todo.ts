@@ -16,13 +16,14 @@ export interface Way {
   key: string
   head: string
   line: string
+  place?: string // the id of its estate, home or vote
   page: string
   params: Record<string, string>
 }
 
 /** listDoubted leads to the running votes in which one's ballot is denied or struck. */
 export const listDoubted = ({ running }: Overview): Way[] =>
-  running.flatMap((t) => (t.note ? { key: t.id, head: t.question || t.title, line: t.note, page: 'motion/detail', params: { id: t.id } } : []))
+  running.flatMap((t) => (t.note ? { key: t.id, head: t.question || t.title, line: t.note, place: t.id, page: 'motion/detail', params: { id: t.id } } : []))
 
 export const findLeadingPlan = ({ lift_plans: plans }: Home): Home['lift_plans'][number] | undefined =>
   plans.find((p) => p.leading) ?? plans[0]
@@ -54,7 +55,7 @@ export function listOfferWays({ homes, renewals = [] }: Overview): Way[] {
   return estates
     .filter((h) => !renewals.some((r) => r.estate_id === h.estate_id))
     .map((h) => ({
-      key: h.estate_id, head: '自愿出一份', line: (estates.length > 1 ? h.estate + '，' : '') + '出钱、出力、出东西',
+      key: h.estate_id, head: '自愿出一份', line: '出钱、出力、出东西', place: h.estate_id,
       page: 'renewal/pledge', params: { id: h.estate_id },
     }))
 }
@@ -65,16 +66,16 @@ function collectionWay(c: Overview['collections'][number]): Way {
   if (c.said_paid_on) asked = '您家说交了，社区还没登记'
   return {
     key: c.collection_id + c.property_id, head: c.refund_claim_fen ? `小区筹资，该退给您家${yuan(c.refund_claim_fen)}` : asked, line: `${c.label}，${c.title}`,
-    page: 'renewal/collection', params: { id: c.collection_id, home: c.property_id },
+    place: c.property_id, page: 'renewal/collection', params: { id: c.collection_id, home: c.property_id },
   }
 }
 
 function balanceWay(b: NonNullable<Overview['balances']>[number]): Way {
   const head = b.outdated ? sayExpectedRefund(-b.balance_fen) : sayBalance(b.balance_fen)
-  return { key: b.pledge_id, head, line: b.label, page: 'lift/pay', params: { id: b.pledge_id } }
+  return { key: b.pledge_id, head, line: b.label, place: b.property_id, page: 'lift/pay', params: { id: b.pledge_id } }
 }
 
-const billWay = (b: Bill): Way => ({ key: b.pledge_id, head: sayWaiting(b), line: `${b.label}，${nameMatter(b)}`, page: 'lift/pay', params: { id: b.pledge_id } })
+const billWay = (b: Bill): Way => ({ key: b.pledge_id, head: sayWaiting(b), line: `${b.label}，${nameMatter(b)}`, place: b.property_id, page: 'lift/pay', params: { id: b.pledge_id } })
 
 /** listMoney leads to the open sums that are no next step. An answer stored by an older program lacks lists. */
 export function listMoney({ balances = [], collections = [], other_bills: bills = [], next = [] }: Overview): Way[] {
@@ -86,7 +87,7 @@ export function listMoney({ balances = [], collections = [], other_bills: bills 
 export const listUpcoming = ({ upcoming = [] }: Overview): Way[] =>
   upcoming.map((v) => ({
     key: v.id, head: v.question || v.title, line: `${dayOfWeek(v.opens_at)}开始投票，先看看内容`,
-    page: 'motion/detail', params: { id: v.id },
+    place: v.id, page: 'motion/detail', params: { id: v.id },
   }))
 
 /** hasUnlistedNotices reports whether more notices are current than the home screen lists. */
@@ -99,5 +100,5 @@ export function hasUnlistedNotices({ notices, waiting }: Overview): boolean {
 export const listResults = ({ results = [] }: Overview): Way[] =>
   results.map((v) => ({
     key: v.id, head: shortTitle(v.title), line: v.cancelled ? '这次投票取消了' : sayResult(v),
-    page: 'motion/result', params: { id: v.id },
+    place: v.id, page: 'motion/result', params: { id: v.id },
   }))

@@ -9,6 +9,7 @@ export interface Happening {
   key: string
   head: string
   line: string
+  place?: string // the id of a notice's audience
   notice?: string
 }
 
@@ -32,7 +33,7 @@ export function listHappenings(disruptions: Disruption[], days: WorkDay[], ahead
   return [
     ...disruptions
       .filter((d) => isOn(d, ahead))
-      .map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), notice: d.notice_id })),
+      .map((d) => ({ key: d.notice_id, head: d.title, line: sayWhen(d), notice: d.notice_id, place: d.audience.id })),
     ...days
       .filter((d) => daysAhead(d.on) === ahead)
       .map((d) => ({ key: d.id, head: d.text, line: d.place || '整个小区' })),

@@ -2,6 +2,7 @@
 import { findMatter, sayState } from '../../answers/matters'
 import { call, type Schema } from '../../api/call'
 import { isYesOrNo } from '../../ballot/marks'
+import { inEstate } from '../../use/estates'
 import { loadHome, readSeenHome } from '../../use/home'
 import { loadPostedVotes, type PostedVote } from '../../use/posted'
 import type { Binding } from '../../use/request'
@@ -46,7 +47,7 @@ function noticeRow(n: Schema['NoticeBody']): PastRow {
   const when = takesObjections && n.ends_on ? `公示到${day(n.ends_on)}` : n.published_at && dated(n.published_at)
   return {
     head: n.title,
-    line: (isAhead && sayHappening(n)) || [n.issuer, when].filter(Boolean).join('，'),
+    line: inEstate(n.audience.id, (isAhead && sayHappening(n)) || [n.issuer, when].filter(Boolean).join('，')),
     page: 'notice/detail',
     params: { id: n.id },
   }
@@ -54,7 +55,7 @@ function noticeRow(n: Schema['NoticeBody']): PastRow {
 
 function meetingRow(m: Schema['MeetingBody']): PastRow {
   const line = `${dated(m.from)}，${m.minutes_id ? '有会议记录' : meetingStates[m.status]}`
-  return { head: m.title, line, page: 'archive/meeting', params: { id: m.id } }
+  return { head: m.title, line: inEstate(m.audience.id, line), page: 'archive/meeting', params: { id: m.id } }
 }
 
 function motionRow(m: Schema['ResidentMotionBody']): PastRow {
@@ -64,13 +65,15 @@ function motionRow(m: Schema['ResidentMotionBody']): PastRow {
   const doubt = m.my_ballots.map(sayDoubt).find(Boolean)
   const line = hasVoted && !doubt ? `已经投好了，${until(m.closes_at)}` : `${dated(m.opens_at)}开始，${state}`
   const page = m.status === 'open' ? 'motion/detail' : 'motion/result'
-  return { head: shortTitle(m.title), line: doubt ? `${line}。${doubt}` : line, page, params: { id: m.id } }
+  const said = inEstate(m.estate_id, doubt ? `${line}。${doubt}` : line)
+  return { head: shortTitle(m.title), line: said, page, params: { id: m.id } }
 }
 
 function surveyRow(s: Schema['SurveyBody']): PastRow {
   const state = s.results_open ? '能看结果' : s.status === 'open' ? '正在填' : '结果没有公开'
   const page = s.results_open ? 'archive/survey' : 'survey/fill'
-  return { head: s.title, line: `${dated(s.opens_at)}开始，${state}`, page, params: { id: s.id } }
+  const line = inEstate(s.audience.id, `${dated(s.opens_at)}开始，${state}`)
+  return { head: s.title, line, page, params: { id: s.id } }
 }
 
 function postedMotionRow(m: PostedVote, homes: Binding[]): PastRow {
@@ -82,13 +85,13 @@ function postedMotionRow(m: PostedVote, homes: Binding[]): PastRow {
   return { head, line, page: 'motion/detail', params: { id: m.id, request: own.request.id } }
 }
 
-function postedNoticeRow(n: Schema['ResidentCurrentNotice']): PastRow {
-  const line = sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，')
+function postedNoticeRow(n: Schema['ResidentCurrentNotice'], place?: string): PastRow {
+  const line = inEstate(place, sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，'))
   return { head: n.title, line, page: 'text/index', params: { notice: n.id } }
 }
 
 async function loadPosted(section: Section, home: Schema['ResidentHomeBody']): Promise<PastRow[]> {
-  if (section === 'current') return (home.posted_notices ?? []).map(postedNoticeRow)
+  if (section === 'current') return (home.posted_notices ?? []).map((n) => postedNoticeRow(n, home.places?.[n.id]))
   return (await loadPostedVotes(home.homes)).map((m) => postedMotionRow(m, home.homes))
 }
 

@@ -5,6 +5,7 @@ import { computed, ref, watch } from 'vue'
 import { call } from '../../api/call'
 import { loadAllPages } from '../../api/pages'
 import NextButton from '../../next/NextButton.vue'
+import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { address } from '../../platform/navigate'
@@ -12,6 +13,7 @@ import ShareButton from '../../platform/ShareButton.vue'
 import { onPageLoad, type PageParams } from '../../platform/params'
 import { shareCard } from '../../platform/share'
 import { shieldFromSecondTap } from '../../platform/taps'
+import { inEstate } from '../../use/estates'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { endDay } from '../../words/dates'
@@ -24,8 +26,17 @@ const isOwnToCast = (b: Ballot) => b.as === 'owner' && isToCast(b) && b.voter_id
 const named = ref<PageParams>({}) // the vote and the voter from whose ballot one came
 const motions = useQuery(() => 'open', () => loadAllPages((page) => call('get', '/api/v1/motions', { query: { status: 'open', ...page } })))
 const grants = useQuery(() => 'grants', () => call('get', '/api/v1/me/grants', {}))
-const motion = computed(() => motions.data.value?.items.find((m) => m.id === (named.value.motion ?? m.id) && m.my_ballots.some(isOwnToCast)))
-const ballot = computed(() => motion.value?.my_ballots.find(isOwnToCast))
+const WHICH = '请孩子帮您投哪一票？'
+const told = computed(() => grants.data.value?.items.find((g) => g.id === named.value.id)) // a message led here
+const isTold = (b: Ballot) => !told.value || b.properties.some((own) => told.value!.properties.some((p) => p.id === own.id))
+const choices = computed(() =>
+  (motions.data.value?.items ?? [])
+    .filter((m) => m.id === (named.value.motion || told.value?.motion_id || m.id))
+    .flatMap((m) => m.my_ballots.filter((b) => isOwnToCast(b) && isTold(b)).map((b) => ({ motion: m, ballot: b }))),
+)
+const only = computed(() => (choices.value.length === 1 ? choices.value[0] : undefined))
+const motion = computed(() => only.value?.motion)
+const ballot = computed(() => only.value?.ballot)
 const isForBallot = (g: { properties: { id: string }[] }) => g.properties.some((p) => ballot.value?.properties.some((own) => own.id === p.id))
 const grant = computed(() =>
   grants.data.value?.items.find((g) => g.as === 'principal' && g.motion_id === motion.value?.id && isForBallot(g) && ['offered', 'pending', 'active'].includes(g.status)),
@@ -41,6 +52,11 @@ onPageLoad((params) => {
 async function open() {
   await Promise.all([motions.show(), grants.show()])
   if (motion.value && !grant.value) offer()
+}
+function choose(motionId: string, voter: string) {
+  shieldFromSecondTap()
+  named.value = { motion: motionId, voter }
+  if (!grant.value) offer()
 }
 /** offer makes the card ready before it is sent: WeChat does not wait for it. */
 const offer = () =>
@@ -81,6 +97,18 @@ watch(hasAsked, shieldFromSecondTap)
       <ShareButton v-if="grant?.token" label="发给孩子" :link="link" :calm="hasAsked" @sent="sent = true" />
       <button v-else-if="!hasAsked" :class="['do', running ? 'off' : '']" @click="held ? again() : offer()">{{ running ? '正在准备' : '再请一次' }}</button>
     </template>
+  </Screen>
+  <Screen v-else-if="choices.length" title="请人帮忙" who="请人帮忙" :aloud="[WHICH, ...choices.map((c) => shortTitle(c.motion.title) + homesOf(c.ballot))]">
+    <view class="ask">{{ WHICH }}</view>
+    <view class="paper list">
+      <ListRow
+        v-for="c in choices"
+        :key="c.motion.id + c.ballot.voter_id"
+        :head="shortTitle(c.motion.title)"
+        :line="inEstate(c.motion.estate_id, homesOf(c.ballot))"
+        @open="choose(c.motion.id, c.ballot.voter_id)"
+      />
+    </view>
   </Screen>
   <Screen v-else-if="motions.data.value" title="请人帮忙" who="请人帮忙" :aloud="['现在没有要投的票']">
     <view class="ask">现在没有要投的票</view>

@@ -21,6 +21,7 @@ import TryOut from '../../platform/TryOut.vue'
 import { lateFilesNote } from '../../report/latefiles'
 import { isReport } from '../../report/sending'
 import UnsentCards from '../../report/UnsentCards.vue'
+import { inEstate, nameEstate } from '../../use/estates'
 import { useHome } from '../../use/home'
 import { isOnlyToAnswer, listOpenRequests, listResumable, resume, type Binding } from '../../use/request'
 import { findHome } from '../../use/scanned'
@@ -52,8 +53,14 @@ const { unread, passed } = useUnread(home)
 const steps = computed(() => listSteps(home.value))
 const outages = computed(() => home.value?.disruptions?.filter((d) => d.kind === 'outage' && isOn(d, 0) && d.notice_id !== steps.value[0]?.target_id) ?? [])
 const news = computed(() => (home.value ? [...listDoubted(home.value), ...listUpcoming(home.value), ...listMoney(home.value)] : []))
-/** findDoor names a step's home for somebody who has several. */
-const findDoor = (step: Step) => (home.value!.homes.length > 1 ? home.value!.homes.find((h) => h.property_id === step.property_id)?.label : '')
+/** placed puts the estate before the line of a row about a place, or about a vote or notice. */
+const placed = (id: string | undefined, line: string) => inEstate(home.value!.places?.[id ?? ''] ?? id, line, home.value!.homes)
+/** findDoor names a step's estate and home for somebody who has several. */
+function findDoor(step: Step): string {
+  const { homes, places } = home.value!
+  const door = homes.length > 1 ? homes.find((h) => h.property_id === step.property_id)?.label : ''
+  return [nameEstate(door ? step.property_id : places?.[step.target_id], homes), door].filter(Boolean).join(' ')
+}
 const sayStep = (step: Step) => [step.topic, findDoor(step), sayDue(step)].filter(Boolean).join(' · ')
 const results = computed(() => (home.value ? listResults(home.value) : []))
 // An outage or works of today and tomorrow has its row already.
@@ -77,14 +84,13 @@ const workDays = computed(() =>
     const disruptions = (home.value?.disruptions ?? []).filter((d) => !isOn(d, 0) || (!ahead && d.kind !== 'outage'))
     const happenings = [
       ...listHappenings(disruptions, [], ahead).map((h) => ({ ...h, page: 'notice/detail', id: h.notice })),
-      ...renewals.value.flatMap((r) => listHappenings([], r.days, ahead).map((h) => ({ ...h, page: 'renewal/index', id: r.estate_id }))),
+      ...renewals.value.flatMap((r) => listHappenings([], r.days, ahead).map((h) => ({ ...h, page: 'renewal/index', id: r.estate_id, place: r.estate_id }))),
     ]
     return happenings.length ? [{ name, happenings }] : []
   }),
 )
 const liftWays = computed(() => listLiftWays(home.value?.homes.filter((h) => h.status === 'verified') ?? []))
 const offerWays = computed(() => (home.value ? listOfferWays(home.value) : []))
-const estateOf = (id: string) => (renewals.value.length > 1 ? home.value?.homes.find((h) => h.estate_id === id)?.estate + '，' : '')
 const verified = computed(() => home.value?.homes.some((h) => h.status === 'verified'))
 const requests = computed(() => listOpenRequests(home.value?.homes ?? []).filter((r) => !isOnlyToAnswer(r)))
 const onlyToAnswer = computed(() => home.value?.homes.find(isOnlyToAnswer))
@@ -107,7 +113,8 @@ const passedRows = computed(() => (saysPassed.value ? [] : passed.value.filter((
 const openRequest = (request: Binding) => go('bind/request', { id: request.id })
 const ownHomes = computed(() => home.value?.homes.filter((h) => h.status !== 'rejected'))
 const place = computed(() => sayHomes(ownHomes.value?.map((h) => ({ label: `${h.estate} ${h.label}` })) ?? [], 1) || '小区的事，大家一起定')
-const title = computed(() => home.value?.homes[0]?.community || '共缔')
+const communities = computed(() => [...new Set(home.value?.homes.map((h) => h.community))])
+const title = computed(() => (communities.value.length === 1 && communities.value[0]) || '共缔')
 const strip = computed(() => {
   const unsent = waiting.value.filter((w) => !isReport(w)).length // a report has its card
   return unsent ? `${unsent}件事还没有交上去，有网时会自动交` : lateFilesNote.value || sayStale(failed.value, at.value)
@@ -154,23 +161,23 @@ function openList(section: string) {
       <button class="tile place" @click="go('me/index')"><view class="badge"><LineIcon name="house" /></view>我家</button>
     </view>
     <view v-if="passedRows.length + resumable.length + otherRequests.length + concerns.length" class="paper list">
-      <ListRow v-for="r in passedRows" :key="r.id" head="核实好了" :line="r.label" still />
-      <ListRow v-for="r in resumable" :key="r.id" head="接着办之前的事" :line="r.label + '，核实好了'" @open="resume(r, go)" />
-      <ListRow v-for="c in concerns" :key="c.concern.id" :head="sayConcern(c.concern, c.request).head" :line="sayConcern(c.concern, c.request).line" @open="openRequest(c.request)" />
-      <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="[r.label, sayRequest(r).line].filter(Boolean).join('，')" @open="openRequest(r)" />
+      <ListRow v-for="r in passedRows" :key="r.id" head="核实好了" :line="placed(r.estate_id, r.label)" still />
+      <ListRow v-for="r in resumable" :key="r.id" head="接着办之前的事" :line="placed(r.estate_id, r.label + '，核实好了')" @open="resume(r, go)" />
+      <ListRow v-for="c in concerns" :key="c.concern.id" :head="sayConcern(c.concern, c.request).head" :line="placed(c.request.estate_id, sayConcern(c.concern, c.request).line)" @open="openRequest(c.request)" />
+      <ListRow v-for="r in otherRequests" :key="r.id" :head="sayRequest(r).head" :line="placed(r.estate_id, [r.label, sayRequest(r).line].filter(Boolean).join('，'))" @open="openRequest(r)" />
     </view>
     <view v-if="otherAnswers.length" class="paper list">
       <ListRow
         v-for="a in otherAnswers"
         :key="a.request.id + idOf(a.matter)"
         :head="sayState(a.matter).head"
-        :line="sayAnswered(a)"
+        :line="placed(a.request.estate_id, sayAnswered(a))"
         :still="a.request.status !== 'pending' && !a.matter.instead"
         @open="openMatter(a, go)"
       />
     </view>
     <view v-if="outages.length" class="paper list">
-      <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="sayWhen(d)" @open="go('notice/detail', { id: d.notice_id })" />
+      <ListRow v-for="d in outages" :key="d.notice_id" icon="dropletOff" :head="d.title" :line="placed(d.audience.id, sayWhen(d))" @open="go('notice/detail', { id: d.notice_id })" />
     </view>
     <template v-if="steps.length > 1">
       <view class="part">还有{{ steps.length - 1 }}件事</view>
@@ -179,19 +186,19 @@ function openList(section: string) {
       </view>
     </template>
     <view v-if="news.length" class="paper list">
-      <ListRow v-for="w in news" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+      <ListRow v-for="w in news" :key="w.key" :head="w.head" :line="placed(w.place, w.line)" @open="open(w)" />
     </view>
     <OtherHomes v-if="steps.length" :homes="offered" dismissible @dismiss="dismissOffer" />
     <view v-for="d in workDays" :key="d.name">
       <view class="part">{{ d.name }}的施工安排</view>
       <view class="paper list first">
-        <ListRow v-for="h in d.happenings" :key="h.key" :head="h.head" :line="h.line" @open="go(h.page, { id: h.id })" />
+        <ListRow v-for="h in d.happenings" :key="h.key" :head="h.head" :line="placed(h.place, h.line)" @open="go(h.page, { id: h.id })" />
       </view>
     </view>
     <template v-if="notices.length">
       <view class="part">公告</view>
       <view class="paper list first">
-        <ListRow v-for="n in notices" :key="n.id" :head="n.title" :line="sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，')" @open="go('notice/detail', { id: n.id })" />
+        <ListRow v-for="n in notices" :key="n.id" :head="n.title" :line="placed(n.id, sayHappening(n) || [n.issuer, dated(n.published_at)].filter(Boolean).join('，'))" @open="go('notice/detail', { id: n.id })" />
         <ListRow v-if="hasMoreNotices" :head="`现在的公告，一共${(home.notices?.total ?? 0) + posted.length}条`" @open="go('archive/list', { section: 'current' })" />
       </view>
     </template>
@@ -202,16 +209,16 @@ function openList(section: string) {
         :key="r.estate_id"
         icon="house"
         head="小区改造"
-        :line="estateOf(r.estate_id) + sayRenewal(r.works_done_bp, r.stopped_on)"
+        :line="placed(r.estate_id, sayRenewal(r.works_done_bp, r.stopped_on))"
         @open="go('renewal/index', { id: r.estate_id })"
       />
-      <ListRow v-for="w in liftWays" :key="w.key" icon="arrowUpDown" :head="w.head" :line="w.line" @open="open(w)" />
-      <ListRow v-for="w in offerWays" :key="w.key" icon="hammer" :head="w.head" :line="w.line" @open="open(w)" />
+      <ListRow v-for="w in liftWays" :key="w.key" icon="arrowUpDown" :head="w.head" :line="placed(w.params.home, w.line)" @open="open(w)" />
+      <ListRow v-for="w in offerWays" :key="w.key" icon="hammer" :head="w.head" :line="placed(w.place, w.line)" @open="open(w)" />
     </view>
     <template v-if="results.length">
       <view class="part">刚结束的投票</view>
       <view class="paper list first">
-        <ListRow v-for="w in results" :key="w.key" :head="w.head" :line="w.line" @open="open(w)" />
+        <ListRow v-for="w in results" :key="w.key" :head="w.head" :line="placed(w.place, w.line)" @open="open(w)" />
       </view>
     </template>
     <button v-if="verified" class="more" @click="go('archive/index')">往期：公告、会议、投票 ›</button>

@@ -9,6 +9,7 @@ import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go, goHome, replaceBy } from '../../platform/navigate'
 import { onPageLoad, type PageParams } from '../../platform/params'
+import { inEstate } from '../../use/estates'
 import { useQuery } from '../../use/query'
 import { reportRead, wasOpened } from '../../use/visits'
 import { near } from '../../words/dates'
@@ -65,7 +66,7 @@ onUnload(() => {
           <view>
             <view class="strong">{{ r.head }}</view>
             <view v-if="r.detail" class="small text">{{ r.detail }}</view>
-            <view class="small"><text v-if="r.isNew" class="new">新</text>{{ near(r.message.at) }}</view>
+            <view class="small"><text v-if="r.isNew" class="new">新</text>{{ inEstate(r.message.place_id, near(r.message.at)) }}</view>
           </view>
         </button>
       </view>

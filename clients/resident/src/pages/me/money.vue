@@ -9,6 +9,7 @@ import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
+import { inEstate } from '../../use/estates'
 import { usePledges } from '../../use/lift'
 import { listOpenRequests, useRequests } from '../../use/request'
 import { sayPledgeInDoubt } from '../../words/entries'
@@ -38,7 +39,12 @@ onShow(load)
         v-for="p in shown"
         :key="p.id"
         :head="sayPledgeInDoubt(p, denied) || (isInKind(p) ? sayOffer(p) : headOfPledge(p, false))"
-        :line="`${p.contributor.label}，${p.purpose.type === 'lift' ? '装电梯' : '小区改造'}`"
+        :line="
+          inEstate(
+            p.contributor.property_id,
+            `${p.contributor.label}，${p.purpose.type === 'lift' ? '装电梯' : '小区改造'}`,
+          )
+        "
         @open="go(isInKind(p) ? 'renewal/pledge' : 'lift/pay', { id: p.id })"
       />
     </view>

@@ -44,7 +44,8 @@ const later = computed(() => {
 })
 const telephone = computed(() => {
   const homes = me.data.value?.bindings.filter((b) => b.telephone) ?? []
-  return (homes.find((b) => ballot.value?.properties.some((p) => p.id === b.property_id)) ?? homes[0])?.telephone
+  const estate = motion.data.value?.estate_id
+  return homes.find((b) => !estate || b.estate_id === estate)?.telephone
 })
 // An assembly or an election, whose marks take a list.
 const listed = computed(() => (motion.data.value && !isYesOrNo(motion.data.value) ? motion.data.value : undefined))

@@ -7,6 +7,7 @@ import { loadAllPages } from '../../api/pages'
 import Opening from '../../parts/Opening.vue'
 import Screen from '../../parts/Screen.vue'
 import { go } from '../../platform/navigate'
+import { inEstate } from '../../use/estates'
 import { useQuery } from '../../use/query'
 import { headOf } from '../../words/complaint'
 import { near } from '../../words/dates'
@@ -28,6 +29,7 @@ const rows = computed(() => {
   const ofCases = cases.value.map((c) => ({
     id: c.id,
     at: c.filed_at,
+    place: c.estate_id,
     head: c.gist || c.category_label,
     state: headOf(c),
     open: () => go('report/case', { id: c.id }),
@@ -35,6 +37,7 @@ const rows = computed(() => {
   const ofObjections = (data.value?.objections ?? []).map((o) => ({
     id: o.id,
     at: o.at,
+    place: o.property_id,
     head: '对公示的意见：' + (o.text.length > MOST_SHOWN ? o.text.slice(0, MOST_SHOWN) + '…' : o.text),
     state: objectionWord(o),
     open: () => go('notice/detail', { id: o.notice_id }),
@@ -51,7 +54,7 @@ onShow(show)
       <button v-for="row in rows" :key="row.id" class="row" @click="row.open()">
         <view>
           <view class="strong">{{ row.head }}</view>
-          <view class="small">{{ near(row.at) }}　{{ row.state }}</view>
+          <view class="small">{{ inEstate(row.place, near(row.at)) }}　{{ row.state }}</view>
         </view>
       </button>
     </view>

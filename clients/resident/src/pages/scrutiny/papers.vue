@@ -58,7 +58,9 @@ const scans = computed(() =>
     caption: `纸质票，第${i + 1}张`,
   })),
 )
-const telephone = computed(() => me.data.value?.bindings.find((b) => b.telephone)?.telephone)
+const telephone = computed(
+  () => me.data.value?.bindings.find((b) => b.telephone && b.estate_id === motion.data.value?.estate_id)?.telephone,
+)
 const button = computed(() => (verdict.value ? verdicts[verdict.value].button : '先选一个'))
 const summary = computed(() =>
   [
