@@ -192,7 +192,7 @@ const writes = {
     }
   },
   'POST /me/grants': (r) => ({
-    ...r.other, page: 'help/ask', kept: 'grants_given', act: () => undefined, held: /还没有准备好/, again: '再请一次', counts: '发给孩子',
+    ...r.other, page: 'help/ask?motion=' + r.motion.id, kept: 'grants_given', act: () => undefined, held: /还没有准备好/, again: '再请一次', counts: '发给孩子',
   }),
   'POST /grants/{token}/accept': async (r) => {
     const [grant] = (await ask('GET', '/me/grants', undefined, r.other.token)).items
@@ -203,7 +203,7 @@ const writes = {
     }
   },
   'DELETE /me/grants/{id}': (r) => ({
-    ...r.other, page: 'help/ask', kept: 'grants_given', is: (g) => g.status === 'revoked',
+    ...r.other, page: 'help/ask?motion=' + r.motion.id, kept: 'grants_given', is: (g) => g.status === 'revoked',
     act: (p) => p.tap('不用了，收回'), held: /还没有收回/, again: '不用了，收回', counts: '再请一次',
   }),
   'POST /meetings/sign-in': async (r) => ({

@@ -19,7 +19,7 @@ test('a child votes with the card that the mother sent, and she sees it', async 
   const motion = await openMotion()
   const mother = await ownerBound(motion.id)
   const hers = await phone(t, mother.openid)
-  await hers.go('help/ask')
+  await hers.go('help/ask?motion=' + motion.id)
   await hers.sees('发给孩子')
   const { items } = await ask('GET', '/me/grants', undefined, mother.token)
   const child = makePerson()

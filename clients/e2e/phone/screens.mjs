@@ -166,7 +166,7 @@ export async function allScreens() {
     ],
     [child]: [['12c-child-voted', vote], ['03-home-of-child', 'home/index']],
     [mother.openid]: [
-      ['12a-ask-a-child', 'help/ask'], ['12a-asked', 'help/ask', '发给孩子', (p) => p.sees('链接复制好了')], ['30a-check-code', 'check/index'],
+      ['12a-ask-a-child', 'help/ask?motion=' + motion.id], ['12a-asked', 'help/ask?motion=' + motion.id, '发给孩子', (p) => p.sees('链接复制好了')], ['30a-check-code', 'check/index'],
       ['30b-check', ...(await openSelfCheck())],
       ['30c-check-number', ...(await openSelfCheck()), '微信手机号：'],
       ['30d-check-share', ...(await openSelfCheck()), '转发：'],
