@@ -144,13 +144,14 @@ func TestHalvesAreRoundedUp(t *testing.T) {
 
 func TestDecimalsAreExact(t *testing.T) {
 	for text, want := range map[string]string{"0.10": "0.1", "-0": "0", "1e2": "100", "1.2345": "1.2345",
-		"-0.5e-1": "-0.05", "100000000": "100000000"} {
+		"-0.5e-1": "-0.05", "100000000": "100000000", "+5": "5", ".5": "0.5", "5.": "5", "007": "7"} {
 		if d, err := ParseDecimal(text); err != nil || d.String() != want {
 			t.Errorf("%s: %s %v", text, d, err)
 		}
 	}
-	for _, text := range []string{"100000000.0001", "1.00001", "1e-5", "9e99999999999", ""} {
-		if d, err := ParseDecimal(text); err == nil && text != "" {
+	for _, text := range []string{"100000000.0001", "1.00001", "1e-5", "9e99999999999", "", "--5", "-+5", "+-5", "++5",
+		"0-5", "0+5", ".-5", "0.0-5", "--100000001", "-", "+", ".", "-.", "e5", "-e1", "5e", "5e--1", "1.2.3", "0.0.0"} {
+		if d, err := ParseDecimal(text); err == nil {
 			t.Errorf("%s: %s", text, d)
 		}
 	}

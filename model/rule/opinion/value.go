@@ -48,7 +48,7 @@ const mostWhole = 100_000_000
 // magnitude above 100,000,000.
 var ErrDecimal = errors.New("no number of at most four decimals within 100000000")
 
-// ParseDecimal reads a JSON number exactly.
+// ParseDecimal reads a number exactly: at most one sign, digits with at most one point, and an optional exponent.
 func ParseDecimal(text string) (Decimal, error) {
 	digits, exponent := text, 0
 	if at := strings.IndexAny(text, "eE"); at >= 0 {
@@ -58,9 +58,17 @@ func ParseDecimal(text string) (Decimal, error) {
 		}
 		digits, exponent = text[:at], e
 	}
-	negative := strings.HasPrefix(digits, "-")
-	whole, part, _ := strings.Cut(strings.TrimPrefix(digits, "-"), ".")
-	all, places := strings.TrimLeft(whole+part, "0"), len(part)-exponent
+	digits, negative := strings.CutPrefix(digits, "-")
+	if !negative {
+		digits = strings.TrimPrefix(digits, "+")
+	}
+	whole, part, _ := strings.Cut(digits, ".")
+	all := whole + part
+	if all == "" || strings.ContainsFunc(all, func(r rune) bool { return r < '0' || r > '9' }) {
+		return 0, ErrDecimal
+	}
+	all = strings.TrimLeft(all, "0")
+	places := len(part) - exponent
 	for strings.HasSuffix(all, "0") {
 		all, places = all[:len(all)-1], places-1
 	}
