@@ -55,7 +55,7 @@ func (s *Service) findMismatch(tx *gorm.DB, m *model.Motion, r *records) (Mismat
 	x := Mismatch{Motion: !authentic || evidence.RollDigest(m.ID, r.roll) != m.RollDigest}
 	broken := map[string]bool{}
 	for i := range r.versions {
-		if b := &r.versions[i]; r.ballots[i].Digest() != b.Digest || ballot.MAC(s.Vault, b) != b.MAC {
+		if b := &r.versions[i]; !ballot.IsAuthentic(s.Vault, b, r.refs[b.VoterID]) {
 			broken[b.VoterID] = true
 		}
 	}

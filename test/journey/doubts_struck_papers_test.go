@@ -67,6 +67,25 @@ func TestStruckPaperThatCannotBeRetractedIsNotUncovered(t *testing.T) {
 	})
 }
 
+func TestStrikingABallotDoesNotHideThatItWasAltered(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		motion := w.openVote()
+		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
+		w.cast(owner, motion, 0, "oppose").Want(200)
+		w.enterYes(motion, 0, nil)
+		w.Post(owner, "/api/v1/"+w.ballotOf(motion, 0)+"/conflict", fields{"stands": "paper"}).Want(200)
+		denial := w.deny(owner, motion, 0).Want(201).Text("id")
+		const alter = "UPDATE ballots SET choice = ? WHERE motion_id = ? AND version = 1"
+		w.exec(alter, "abstain", motion) // Its stored digest and its MAC still agree.
+		w.decideDoubt(w.clerk, denial, "struck").Want(202)
+		w.decideDoubt(w.second, denial, "struck").Code(409, "evidence_broken")
+		w.exec(alter, "oppose", motion)
+		w.decideDoubt(w.second, denial, "struck").Want(200)
+		w.wantTurnout(motion, 0)
+	})
+}
+
 func TestStruckPaperThatAnEarlierReleaseCountedIsInDoubtAgain(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {

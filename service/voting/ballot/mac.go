@@ -27,6 +27,12 @@ func MAC(v *vault.Vault, b *model.Ballot) string {
 		strings.Join([]string{b.Digest, b.VoterID, b.ResidentID, b.StaffID, b.GrantID, b.RepresentationID}, "\n"))
 }
 
+// IsAuthentic reports whether a stored ballot version's fields still have its digest, and whether its MAC is right. ref
+// is the voter's reference on the voter roll.
+func IsAuthentic(v *vault.Vault, b *model.Ballot, ref string) bool {
+	return VersionOf(b, ref).Digest() == b.Digest && MAC(v, b) == b.MAC
+}
+
 const (
 	setMAC         = "UPDATE ballots SET mac = ? WHERE motion_id = ? AND voter_id = ? AND version = ?"
 	deleteVersions = "DELETE FROM ballots WHERE motion_id = ? AND voter_id = ?"

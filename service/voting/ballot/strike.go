@@ -140,12 +140,11 @@ func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVote
 	return nil
 }
 
-// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot has a wrong MAC, a sign of
-// tampering. Call it before voiding the ballot (作废), because voiding would hide the tampering. It checks the MAC over
-// the stored digest, and does not recompute that digest from the ballot's fields.
+// CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot fails IsAuthentic, a sign of
+// tampering. Call it before voiding the ballot (作废), because voiding would hide the tampering.
 func (s *Service) CheckAuthentic(tx *gorm.DB, row *model.RollVoter) error {
 	versions, err := readBallots(tx, row.MotionID, row.ID)
-	if slices.ContainsFunc(versions, func(b model.Ballot) bool { return MAC(s.Vault, &b) != b.MAC }) {
+	if slices.ContainsFunc(versions, func(b model.Ballot) bool { return !IsAuthentic(s.Vault, &b, row.Ref) }) {
 		return motion.ErrEvidenceBroken
 	}
 	return err
