@@ -2,6 +2,7 @@ package journey
 
 import (
 	"net/http"
+	"sync"
 	"testing"
 	"time"
 
@@ -69,6 +70,31 @@ func TestAnEditedAccountLosesItsSessionsAndBuildings(t *testing.T) {
 		h.Get(e.clerk, staffAPI+"grid-members").Has(building)
 		worker.edit(admin, "", fields{"area": other}).Want(200)
 		h.Get(e.clerk, staffAPI+"grid-members").Has(worker.id).Lacks(building)
+	})
+}
+
+func TestTwoAdministratorsCannotRemoveEachOtherAtOnce(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		disable := func(by string, a staffAccount) apitest.Answer {
+			return h.Post(by, staffAPI+"accounts/"+a.id+"/disable", fields{"reason": "离职"})
+		}
+		demote := func(by string, a staffAccount) apitest.Answer { return a.edit(by, "", fields{"role": "street"}) }
+		for round := range 12 {
+			first, second := h.Staff(model.RoleAdmin, apitest.Street), h.Staff(model.RoleAdmin, apitest.Street)
+			a, b := findStaffAccount(h, first), findStaffAccount(h, second)
+			ways := []func(string, staffAccount) apitest.Answer{disable, demote}
+			var both sync.WaitGroup
+			both.Go(func() { ways[round%2](first, b) })
+			both.Go(func() { ways[round/2%2](second, a) })
+			both.Wait()
+			var left int
+			const inPost = "SELECT COUNT(*) FROM staff WHERE id IN ? AND role = 'admin' AND disabled_at IS NULL"
+			apitest.Check(t, h.DB.Read(t.Context()).Raw(inPost, []string{a.id, b.id}).Scan(&left).Error)
+			if left != 1 {
+				t.Fatalf("round %d leaves %d administrators", round, left)
+			}
+		}
 	})
 }
 

@@ -84,19 +84,14 @@ func (s *Service) PrepareEditRevert(r *endings.Run) error {
 // holdForEdit locks and returns the account to be edited, with its current values. It also locks the caller's account,
 // so that two administrators cannot demote each other at the same time.
 func (s *Service) holdForEdit(r *endings.Run) (account model.Staff, present AccountEdit, _ error) {
-	held := map[string]model.Staff{}
-	for _, id := range []string{min(r.SubjectID, r.Caller.ID), max(r.SubjectID, r.Caller.ID)} {
-		row, err := s.lockAccount(r.Tx, id)
-		if err != nil {
-			return account, present, fmt.Errorf("hold account %s: %w", id, err)
-		}
-		held[id] = row
+	account, editor, err := s.lockWithManager(r.Tx, r.SubjectID, r.Caller)
+	if err != nil {
+		return account, present, err
 	}
-	account, editor := held[r.SubjectID], held[r.Caller.ID]
-	switch {
-	case editor.Role != r.Caller.Role || editor.AreaCode != r.Caller.AreaCode || editor.DisabledAt != nil:
-		return account, present, ErrTokenInvalid
-	case account.ID == "" || !r.Caller.Covers(account.AreaCode):
+	if err := checkStillInPost(r.Caller, editor); err != nil {
+		return account, present, err
+	}
+	if account.ID == "" || !r.Caller.Covers(account.AreaCode) {
 		return account, present, fault.ErrNotFound
 	}
 	name, err := s.Vault.Decrypt(staffName, account.Name)

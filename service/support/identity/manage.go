@@ -12,8 +12,7 @@ import (
 )
 
 // DisableStaff disables a staff account: its sessions end, on other replicas within a second, and it cannot log in. It
-// returns ErrOwnAccount if the caller tries to disable their own account. That rule is meant to ensure that one
-// administrator remains.
+// returns ErrOwnAccount if the caller tries to disable their own account, so that one administrator remains.
 func (s *Service) DisableStaff(ctx context.Context, by model.Caller, id, reason string) error {
 	return s.manageAccount(ctx, by, id, "disable", reason, func(tx *gorm.DB, account model.Staff) error {
 		if account.DisabledAt != nil {
@@ -79,16 +78,20 @@ func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mus
 	return endSessions(tx, model.StaffSession, account.ID, keep)
 }
 
-// manageAccount locks another person's account in the caller's area, runs change on it, and writes an audit line.
+// manageAccount locks another person's account in the caller's area, runs change on it, and writes an audit line. It
+// returns ErrTokenInvalid if the caller has lost their post meanwhile.
 func (s *Service) manageAccount(ctx context.Context, by model.Caller, id, verb, reason string,
 	change func(*gorm.DB, model.Staff) error) error {
 	defer s.recent.Clear()
 	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		account, err := s.lockAccount(tx, id)
+		account, manager, err := s.lockWithManager(tx, id, by)
 		if err != nil {
 			return err
 		}
 		if err := mayManage(by, account); err != nil {
+			return err
+		}
+		if err := checkStillInPost(by, manager); err != nil {
 			return err
 		}
 		if err := change(tx, account); err != nil {
@@ -98,6 +101,34 @@ func (s *Service) manageAccount(ctx context.Context, by model.Caller, id, verb, 
 	})
 	if err != nil {
 		return fmt.Errorf("manage an account: %w", err)
+	}
+	return nil
+}
+
+// lockWithManager locks and returns an account, and that of the caller who manages it. Two administrators who act on
+// each other thus write the same two rows, so one of them waits or is retried, also on different Galera nodes. The rows
+// are locked in the order of their ids, which avoids a deadlock.
+func (s *Service) lockWithManager(tx *gorm.DB, id string, by model.Caller) (account, manager model.Staff, _ error) {
+	locked := map[string]model.Staff{}
+	for _, each := range []string{min(id, by.ID), max(id, by.ID)} {
+		row, err := s.lockAccount(tx, each)
+		if err != nil {
+			return account, manager, fmt.Errorf("hold account %s: %w", each, err)
+		}
+		locked[each] = row
+	}
+	return locked[id], locked[by.ID], nil
+}
+
+// checkStillInPost returns ErrTokenInvalid if the caller's account, given as stored, was disabled, reassigned or left
+// awaiting confirmation since the request was authorized.
+func checkStillInPost(by model.Caller, stored model.Staff) error {
+	if by.Kind == Console.Kind {
+		return nil
+	}
+	isReassigned := stored.Role != by.Role || stored.AreaCode != by.AreaCode
+	if isReassigned || stored.DisabledAt != nil || stored.UnconfirmedBy != "" {
+		return ErrTokenInvalid
 	}
 	return nil
 }

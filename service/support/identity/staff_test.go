@@ -148,6 +148,33 @@ func TestOnesOwnPasswordIsChangedWithTheOldOne(t *testing.T) {
 	})
 }
 
+func TestAnAdministratorWhoWasJustDisabledDisablesNobody(t *testing.T) {
+	each(t, func(t *testing.T, b *bench) {
+		b.account("first", model.RoleAdmin)
+		b.account("second", model.RoleAdmin)
+		_, first := b.staff("first")
+		_, second := b.staff("second") // Both requests are authorized before either writes.
+		readVersion := func() (version int) {
+			b.must(b.db.Read(ctx).Raw("SELECT lock_version FROM staff WHERE id = ?", first.ID).Scan(&version).Error)
+			return version
+		}
+		before := readVersion()
+		b.must(b.DisableStaff(ctx, first, second.ID, ""))
+		if isServer := b.db.Path() == ""; isServer && readVersion() == before {
+			t.Error("the caller's row is not written, so two Galera nodes would see no conflict")
+		}
+		for name, err := range map[string]error{
+			"disable": b.DisableStaff(ctx, second, first.ID, ""),
+			"reset":   b.ResetPassword(ctx, second, first.ID, "Battery-staple-8"),
+		} {
+			if !errors.Is(err, identity.ErrTokenInvalid) {
+				t.Errorf("%s: %v", name, err)
+			}
+		}
+		b.staff("first")
+	})
+}
+
 func TestAnAdministratorDisablesRestoresAndResetsInTheirArea(t *testing.T) {
 	each(t, func(t *testing.T, b *bench) {
 		b.account("root-admin", model.RoleAdmin)
