@@ -6,7 +6,10 @@ import (
 	"testing"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/api/apitest"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -132,6 +135,37 @@ func TestReimportRevivesNoRetiredPlace(t *testing.T) {
 		d.record("/estates/" + d.estate + "/retire")
 		d.wantReport(d.send(d.clerk, ""), "skipped=4 estate_retired")
 		d.post(d.clerk, "/estates/"+d.estate+"/properties", "building", "1", "room", "701").Code(409, "estate_retired")
+	})
+}
+
+func TestAListPrefersALivingEstateToItsRetiredNamesake(t *testing.T) {
+	t.Parallel()
+	eachListDesk(t, func(t *testing.T, d *listDesk) {
+		send := func(query, community, estate string) apitest.Answer {
+			return d.send(d.clerk, query, clerksList, "社区,小区,楼栋,房号,登记面积,产权人|"+community+","+estate+",9栋,901,70,周戊")
+		}
+		findEstate := func(community, estate string) string {
+			return send("dry_run=true", community, estate).Text("estates", 0, "id")
+		}
+		living := findEstate("西试社区", "乙试新村")
+		retire := func(community, estate, name string) {
+			id := send("", community, estate).Want(201).Text("estates", 0, "id")
+			d.record("/estates/" + id + "/retire")
+			apitest.Check(t, store.Tx(t.Context(), d.DB, func(tx *gorm.DB) error {
+				return tx.Exec("UPDATE estates SET name = ? WHERE id = ?", name, id).Error
+			}))
+		}
+		retire("", "丙试新村", "乙试新村")
+		wantText(t, "without a community", findEstate("", "乙试新村"), living)
+		wantText(t, "with its community", findEstate("西试社区", "乙试新村"), living)
+
+		d.Do("PATCH", d.clerk, "/api/v1/staff/estates/"+living, object{"name": "丁试新村", "reason": "更名"}).Want(200)
+		retire("西试社区", "戊试新村", "乙试新村")
+		wantText(t, "by its former name", findEstate("西试社区", "乙试新村"), living)
+		wantText(t, "by its former name alone", findEstate("", "乙试新村"), living)
+
+		retire("南试社区", "己试新村", "丁试新村")
+		send("dry_run=true", "南试社区", "丁试新村").Has("estate_retired") // another community's estate is another estate
 	})
 }
 

@@ -178,13 +178,22 @@ func (d *division) findSite(l *line) (*listedEstate, error) {
 }
 
 // findStored returns the known estate that an imported row names, or nil; code is the area code of the row's community.
-// An estate with that code and the row's name comes first, even if it is retired; for a row without a community, code
-// is the caller's own. Failing that, the name is enough for such a row if only one estate in use in the caller's area
-// has it. Former names are tried next. As a last resort, for street-level staff, an estate that is stored without a
-// community can match a row with any community.
+// A retired estate matches only if no estate in use does.
 func (d *division) findStored(l *line, code string) *listedEstate {
+	living := slices.DeleteFunc(slices.Clone(d.sites), func(s *listedEstate) bool { return s.estate.RetiredAt != nil })
+	if s := d.findAmong(living, l, code); s != nil {
+		return s
+	}
+	return d.findAmong(d.sites, l, code)
+}
+
+// findAmong returns the one of sites that an imported row names, or nil. An estate with the row's name and the area
+// code comes first; for a row without a community, code is the caller's own. Failing that, the name is enough for such
+// a row if only one estate in the caller's area has it, or only retired ones. Former names are tried next. As a last
+// resort, for street-level staff, an estate that is stored without a community can match a row with any community.
+func (d *division) findAmong(sites []*listedEstate, l *line, code string) *listedEstate {
 	var named []*listedEstate
-	for _, s := range d.sites {
+	for _, s := range sites {
 		if s.estate.Name == l.estate && s.estate.AreaCode == code {
 			return s
 		}
@@ -192,15 +201,12 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 			named = append(named, s)
 		}
 	}
-	living := slices.DeleteFunc(slices.Clone(named), func(s *listedEstate) bool { return s.estate.RetiredAt != nil })
-	switch {
-	case l.community != "":
-	case len(living) == 1:
-		return living[0]
-	case len(living) == 0 && len(named) > 0:
+	anyLiving := slices.ContainsFunc(named, func(s *listedEstate) bool { return s.estate.RetiredAt == nil })
+	isNameEnough := len(named) == 1 || !anyLiving
+	if l.community == "" && len(named) > 0 && isNameEnough {
 		return named[0]
 	}
-	if s := d.findFormer(l.estate, code, len(named) == 0 && d.caller.AreaCode == d.street); s != nil {
+	if s := d.findFormer(sites, l.estate, code, len(named) == 0 && d.caller.AreaCode == d.street); s != nil {
 		s.byFormerName = l
 		return s
 	}
@@ -212,13 +218,13 @@ func (d *division) findStored(l *line, code string) *listedEstate {
 	return nil
 }
 
-// findFormer finds the estate that an imported row identifies by a former name or a former community. The estate must
-// have had the given name and the given community code, though not necessarily at the same time. It returns nil if
-// there is none.
+// findFormer finds among sites the estate that an imported row identifies by a former name or a former community. The
+// estate must have had the given name and the given community code, though not necessarily at the same time. It returns
+// nil if there is none.
 //
 // If streetWide is true, there is a fallback for a row or an estate that has no community. The name alone is then
 // enough, provided that it fits exactly one such estate.
-func (d *division) findFormer(name, code string, streetWide bool) *listedEstate {
+func (d *division) findFormer(sites []*listedEstate, name, code string, streetWide bool) *listedEstate {
 	hadName, hadArea := map[string]bool{}, map[string]bool{}
 	for _, f := range d.former {
 		hadName[f.PlaceID] = hadName[f.PlaceID] || f.Label == name
@@ -226,11 +232,11 @@ func (d *division) findFormer(name, code string, streetWide bool) *listedEstate 
 	}
 	var loose []*listedEstate
 	for _, f := range d.former {
-		at := slices.IndexFunc(d.sites, func(s *listedEstate) bool { return s.estate.ID == f.PlaceID })
-		if at < 0 || !hadName[f.PlaceID] && d.sites[at].estate.Name != name {
+		at := slices.IndexFunc(sites, func(s *listedEstate) bool { return s.estate.ID == f.PlaceID })
+		if at < 0 || !hadName[f.PlaceID] && sites[at].estate.Name != name {
 			continue
 		}
-		s := d.sites[at]
+		s := sites[at]
 		if hadArea[f.PlaceID] || s.estate.AreaCode == code {
 			return s
 		}
