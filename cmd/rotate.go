@@ -94,12 +94,25 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 		}
 		r.out.printLine("现用密钥 %s，等待运行中的服务读取", r.keys.Current())
 	}
-	if err := r.reencryptAll(ctx, keyReloadWait); err != nil || !c.Retire {
+	last, err := r.reencryptAll(ctx, keyReloadWait)
+	if err == nil && c.Retire {
+		r.out.printLine("等待进行中的写入完成，再移除更早的密钥")
+		last, err = r.reencryptAll(ctx, pendingWritesWait)
+	}
+	if err != nil {
 		return err
 	}
-	r.out.printLine("等待进行中的写入完成，再移除更早的密钥")
-	if err := r.reencryptAll(ctx, pendingWritesWait); err != nil {
-		return err
+	r.printSkipped(last)
+	if !c.Retire {
+		return nil
+	}
+	// A missing upload may come back, and a damaged value may be repaired. Both then need an earlier key.
+	if last.CountSkipped() > 0 {
+		path, err := r.keys.SaveCopy()
+		if err != nil {
+			return err
+		}
+		r.out.printLine("跳过的 %d 处找回或修复后仍需更早的密钥，已另存到 %s，请移入保险柜。", last.CountSkipped(), path)
 	}
 	if err := r.keys.Retire(); err != nil {
 		return err
@@ -109,17 +122,31 @@ func (r *rotation) rotateKey(ctx context.Context, c rotateCommand) error {
 }
 
 // reencryptAll waits for the given duration, and then re-encrypts the stored data with the current key until a pass
-// finds nothing left.
-func (r *rotation) reencryptAll(ctx context.Context, after time.Duration) error {
+// finds nothing more to do. It returns the result of that last pass.
+func (r *rotation) reencryptAll(ctx context.Context, after time.Duration) (backup.Reencrypted, error) {
 	if !sleepFor(ctx, after) {
-		return ctx.Err()
+		return backup.Reencrypted{}, ctx.Err()
 	}
-	for again := 1; again > 0; {
-		var err error
-		if again, err = backup.Reencrypt(ctx, r.db, r.folder, r.keys); err != nil {
-			return err
+	for {
+		pass, err := backup.Reencrypt(ctx, r.db, r.folder, r.keys)
+		if err != nil {
+			return pass, err
 		}
-		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), again)
+		r.out.printLine("用密钥 %s 重新封存 %d 处", r.keys.Current(), pass.Count)
+		if pass.Count == 0 {
+			return pass, nil
+		}
 	}
-	return nil
+}
+
+func (r *rotation) printSkipped(pass backup.Reencrypted) {
+	for _, name := range pass.DamagedTexts {
+		r.out.printLine("加密记录 %s 已损坏，无法打开，已跳过", name)
+	}
+	for _, id := range pass.DamagedFiles {
+		r.out.printLine("文件 %s 已损坏，无法打开，已跳过", id)
+	}
+	for _, id := range pass.MissingFiles {
+		r.out.printLine("文件 %s 在数据库中有记载，但不在文件夹里，已跳过", id)
+	}
 }

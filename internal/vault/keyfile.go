@@ -142,6 +142,17 @@ func (v *Vault) Retire() error {
 	})
 }
 
+// SaveCopy copies the key file into its folder, under a name that ends in the current key's, and returns that path. It
+// keeps an earlier copy of that name, which has the same keys or more.
+func (v *Vault) SaveCopy() (string, error) {
+	content, err := os.ReadFile(v.path)
+	if err != nil {
+		return "", fmt.Errorf("read the data key file: %w", err)
+	}
+	path := v.path + ".until-" + v.Current()
+	return path, InstallKeyFile(path, content)
+}
+
 func (v *Vault) rewriteFile(change func([]string) []string) error {
 	content, err := os.ReadFile(v.path)
 	if err == nil {

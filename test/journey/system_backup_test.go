@@ -202,8 +202,8 @@ func TestTheDataKeyChangesWhileTheOfficeWorks(t *testing.T) {
 		}
 		n, err := backup.Reencrypt(t.Context(), h.DB, s.folder(), outside)
 		apitest.Check(t, err)
-		if n < 100 {
-			t.Errorf("%d texts were sealed anew", n)
+		if n.Count < 100 || n.CountSkipped() > 0 {
+			t.Errorf("sealed anew: %+v", n)
 		}
 		// Now the server meets a key that it has not read yet.
 		s.Post(s.clerk, "/api/v1/staff/properties/"+home+"/reveal", map[string]any{"reason": "核对"}).Want(200)
@@ -212,8 +212,8 @@ func TestTheDataKeyChangesWhileTheOfficeWorks(t *testing.T) {
 		}
 		apitest.Check(t, outside.Retire())
 		apitest.Check(t, h.Vault.Refresh())
-		if again, err := backup.Reencrypt(t.Context(), h.DB, s.folder(), outside); err != nil || again != 0 {
-			t.Errorf("%d are left: %v", again, err)
+		if again, err := backup.Reencrypt(t.Context(), h.DB, s.folder(), outside); err != nil || again.Count != 0 {
+			t.Errorf("%d are left: %v", again.Count, err)
 		}
 		s.Post(s.clerk, "/api/v1/staff/properties/"+home+"/reveal", map[string]any{"reason": "核对"}).Want(200)
 		s.Put(phone, "/api/v1/motions/"+motion+"/ballots/"+voter, vote).Want(200)

@@ -313,8 +313,8 @@ func TestARestoreTouchesNothingThatIsThere(t *testing.T) {
 	// The same folder, where the file is sealed with a later key by now.
 	o.check(o.keys.Rotate())
 	n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
-	if n != 1 || err != nil {
-		t.Fatalf("%d: %v", n, err)
+	if n.Count != 1 || err != nil {
+		t.Fatalf("%+v: %v", n, err)
 	}
 	target := migrated(t).target()
 	target.Files = o.folder
@@ -343,24 +343,31 @@ func TestARotationThatWasCutShortGoesOn(t *testing.T) {
 		}
 		o.upload("file-a", "a")
 		o.check(o.keys.Rotate())
-		// What nobody can read stops it after the residents and some pages.
-		o.exec(`INSERT INTO scrutineers (motion_id, resident_id, name, named_by, named_at)
-VALUES ('m1', 'r250x', '1:k9:AAAA', 's', ?)`, at)
-		done, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
-		if !errors.Is(err, vault.ErrUnknownKey) || done < 500 || done >= 1000 {
-			t.Fatalf("%d sealed anew, then %v", done, err)
+		ctx, stop := context.WithCancel(t.Context())
+		defer stop()
+		pages := 0
+		stopAtSecondPage := func(tx *gorm.DB) {
+			if strings.Contains(tx.Statement.SQL.String(), "FROM scrutineers") {
+				if pages++; pages == 2 {
+					stop()
+				}
+			}
 		}
-		o.exec("DELETE FROM scrutineers WHERE resident_id = 'r250x'")
+		o.check(db.Read(ctx).Callback().Row().Before("gorm:row").Register("stop", stopAtSecondPage))
+		done, err := backup.Reencrypt(ctx, o.db, o.folder, o.keys)
+		if !errors.Is(err, context.Canceled) || done.Count <= 500 || done.Count >= 1000 {
+			t.Fatalf("%d sealed anew, then %v", done.Count, err)
+		}
 		if n, err := backup.Readable(t.Context(), o.db, o.folder, o.keys); n != 1001 || err != nil {
 			t.Fatalf("half way %d are readable: %v", n, err)
 		}
 		n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys)
 		o.check(err)
-		if n == 0 || n > 501 {
-			t.Errorf("%d and then %d of 1001 were sealed anew", done, n)
+		if done.Count+n.Count != 1001 {
+			t.Errorf("%d and then %d of 1001 were sealed anew", done.Count, n.Count)
 		}
-		if n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys); n != 0 || err != nil {
-			t.Errorf("%d are left: %v", n, err)
+		if n, err := backup.Reencrypt(t.Context(), o.db, o.folder, o.keys); n.Count != 0 || err != nil {
+			t.Errorf("%d are left: %v", n.Count, err)
 		}
 		o.check(o.keys.Retire())
 		if n, err := backup.Readable(t.Context(), o.db, o.folder, o.keys); n != 1001 || err != nil {

@@ -114,7 +114,7 @@ func checkTexts(ctx context.Context, db *store.DB, keys *vault.Vault,
 		err := c.eachEncryptedValue(ctx, db, "", func(found []encryptedValue) error {
 			for _, s := range found {
 				if _, err := keys.Decrypt(c.Field, s.text); err != nil {
-					damaged = append(damaged, fmt.Sprintf("%s.%s%v", c.table, c.name, s.key))
+					damaged = append(damaged, c.describeValue(s))
 				} else {
 					opened++
 				}

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"log/slog"
 	"slices"
 	"strings"
 
@@ -135,17 +134,32 @@ var Columns = append([]Column{
 
 const fileContent vault.Field = "file.content"
 
-// Reencrypt re-encrypts with the current key the values and uploads that are encrypted with an earlier key, and returns
-// their number. It skips uploads that are missing or cannot be decrypted. It works in batches while the server keeps
-// running. A value that the server changes in the meantime is not overwritten.
-func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (int, error) {
-	done := 0
+// Reencrypted is the result of Reencrypt.
+type Reencrypted struct {
+	Count        int      // the values and uploads that were re-encrypted
+	DamagedTexts []string // the values that no key decrypts, each as table.column[row]
+	DamagedFiles []string // the ids of the uploads that no key decrypts
+	MissingFiles []string // the ids of the uploads that are not in the storage
+}
+
+// CountSkipped returns the number of values and uploads that were left as they are.
+func (r Reencrypted) CountSkipped() int {
+	return len(r.DamagedTexts) + len(r.DamagedFiles) + len(r.MissingFiles)
+}
+
+// Reencrypt re-encrypts with the current key the values and uploads that are encrypted with an earlier key. It skips
+// and lists those that are missing or cannot be decrypted. It works in batches while the server keeps running. A value
+// that the server changes in the meantime is not overwritten.
+func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *vault.Vault) (Reencrypted, error) {
+	var done Reencrypted
 	for _, c := range Columns {
-		update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s AND %s = ?", c.table, c.name, strings.Join(c.keys, " = ? AND ")+
-			" = ?", c.name)
 		err := c.eachEncryptedValue(ctx, db, "1:"+keys.Current()+":%", func(found []encryptedValue) error {
-			done += len(found)
-			return c.writeSealedTexts(ctx, db, keys, update, found)
+			damaged, err := c.reencryptValues(ctx, db, keys, found)
+			if err == nil {
+				done.Count += len(found) - len(damaged)
+				done.DamagedTexts = append(done.DamagedTexts, damaged...)
+			}
+			return err
 		})
 		if err != nil {
 			return done, fmt.Errorf("seal %s.%s anew: %w", c.table, c.name, err)
@@ -158,17 +172,17 @@ func Reencrypt(ctx context.Context, db *store.DB, folder files.Storage, keys *va
 	for _, id := range ids {
 		stored, plain, err := readUpload(ctx, folder, keys, id)
 		switch {
-		case errors.Is(err, fs.ErrNotExist): // deleted as unused, or missing, which a backup will report
-		// No key in the key file decrypts the upload.
+		case errors.Is(err, fs.ErrNotExist):
+			done.MissingFiles = append(done.MissingFiles, id)
 		case errors.Is(err, vault.ErrDamaged), errors.Is(err, vault.ErrUnknownKey):
-			slog.WarnContext(ctx, "a damaged upload is left as it is", "error", err)
+			done.DamagedFiles = append(done.DamagedFiles, id)
 		case err != nil:
 			return done, err
 		case vault.KeyNameOf(string(stored)) != keys.Current():
 			if err := folder.Put(ctx, id, []byte(keys.Encrypt(fileContent, plain))); err != nil {
 				return done, err
 			}
-			done++
+			done.Count++
 		}
 	}
 	return done, nil
@@ -248,16 +262,29 @@ func (c Column) readSealedTexts(db *gorm.DB, query string, args []any) (found []
 	return found, rows.Err()
 }
 
-func (c Column) writeSealedTexts(ctx context.Context, db *store.DB, keys *vault.Vault, update string,
-	found []encryptedValue) error {
-	return store.Tx(ctx, db, func(tx *gorm.DB) error {
-		for _, s := range found {
-			plain, err := keys.Decrypt(c.Field, s.text)
-			if err != nil {
-				return err
-			}
-			args := append([]any{keys.Encrypt(c.Field, plain)}, s.key...)
-			if err := tx.Exec(update, append(args, s.text)...).Error; err != nil {
+// describeValue names a value by its table, column and row.
+func (c Column) describeValue(s encryptedValue) string {
+	return fmt.Sprintf("%s.%s%v", c.table, c.name, s.key)
+}
+
+// reencryptValues stores the values encrypted with the current key, and returns the names of those that it cannot
+// decrypt.
+func (c Column) reencryptValues(ctx context.Context, db *store.DB, keys *vault.Vault,
+	found []encryptedValue) (damaged []string, _ error) {
+	update := fmt.Sprintf("UPDATE %s SET %s = ? WHERE %s = ? AND %[2]s = ?", c.table, c.name,
+		strings.Join(c.keys, " = ? AND "))
+	var updates [][]any
+	for _, s := range found {
+		plain, err := keys.Decrypt(c.Field, s.text)
+		if err != nil {
+			damaged = append(damaged, c.describeValue(s))
+			continue
+		}
+		updates = append(updates, slices.Concat([]any{keys.Encrypt(c.Field, plain)}, s.key, []any{s.text}))
+	}
+	return damaged, store.Tx(ctx, db, func(tx *gorm.DB) error {
+		for _, args := range updates {
+			if err := tx.Exec(update, args...).Error; err != nil {
 				return err
 			}
 		}
