@@ -34,6 +34,7 @@ type app struct {
 	limits        api.Limiter
 	now           func() time.Time
 	startedAt     time.Time
+	startedFull   bool           // the database's disk was full when the server started
 	accessLog     *accesslog.Log // nil if the access log is off; only a server opens its file
 
 	given     config.Settings    // the settings from the environment and the settings file

@@ -12,19 +12,23 @@ import (
 	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/service/system"
+	"gongdi/service/voting"
 )
 
-// awaitDatabase waits until the database accepts writes or ctx ends. Meanwhile the web server reports itself alive but
-// not ready. An error that waiting cannot fix, such as a wrong password, is returned at once.
+// awaitDatabase waits until the database accepts writes, or can serve reads from a full disk, or ctx ends. Meanwhile
+// the web server reports itself alive but not ready. An error that waiting cannot fix, such as a wrong password, is
+// returned at once.
 func (web *webServer) awaitDatabase(ctx context.Context, settings config.Settings) error {
 	group := robot.Robot{Webhook: settings.AlarmWebhook, Secret: settings.AlarmSecret}
 	absent := system.NewStartAlarm(group, time.Now())
 	unwritable := system.NewWriteAlarm(group)
 	for attempt := 0; ctx.Err() == nil; attempt++ {
-		err := probeDatabase(ctx, settings)
+		isFull, err := probeDatabase(ctx, settings)
 		switch kind := store.FaultOf(err); {
 		case ctx.Err() != nil:
 			continue
+		case isFull:
+			return nil
 		case err == nil:
 			unwritable.NoteRecovery(ctx, time.Now())
 			return nil
@@ -44,15 +48,30 @@ func (web *webServer) awaitDatabase(ctx context.Context, settings config.Setting
 	return nil
 }
 
-func probeDatabase(ctx context.Context, settings config.Settings) error {
+// probeDatabase returns an error unless the database accepts writes. isFull tells that it can serve reads nevertheless.
+func probeDatabase(ctx context.Context, settings config.Settings) (isFull bool, _ error) {
 	db, err := connectDatabase(ctx, settings)
 	if err != nil {
-		return err
+		return false, err
 	}
 	if err = db.CheckReady(ctx); err == nil {
 		warnOfServerSettings(ctx, db)
 	}
-	return errors.Join(err, db.Close())
+	isFull = isFullButServable(ctx, db, err)
+	return isFull, errors.Join(err, db.Close())
+}
+
+// isFullButServable reports whether a write failed for lack of space in a database on which a server can start without
+// writing. That requires that its schema is current, and that a server has run on it before.
+func isFullButServable(ctx context.Context, db *store.DB, failure error) bool {
+	if !db.SuggestsFullDisk(failure) {
+		return false
+	}
+	if isCurrent, err := store.IsSchemaServable(ctx, db); err != nil || !isCurrent {
+		return false
+	}
+	hasServed, err := voting.HasHeartbeat(ctx, db)
+	return err == nil && hasServed
 }
 
 func warnOfServerSettings(ctx context.Context, db *store.DB) {

@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/KimMachineGun/automemlimit/memlimit"
@@ -60,12 +61,7 @@ func (c serveCommand) Run(s *environment) error {
 	if err != nil {
 		return errors.Join(err, web.closeEarly())
 	}
-	if h.accessLog != nil {
-		if err := h.accessLog.Check(); err != nil {
-			return errors.Join(fmt.Errorf("GONGDI_ACCESS_LOG: %w", err), web.closeEarly(), h.closeAll())
-		}
-	}
-	if err := errors.Join(h.System.SeedRelease(s), h.forgetAgreedSettings(s)); err != nil {
+	if err := h.prepareServing(s); err != nil {
 		return errors.Join(err, web.closeEarly(), h.closeAll())
 	}
 	if err := h.announceStart(s, listener.Addr()); err != nil {
@@ -74,6 +70,22 @@ func (c serveCommand) Run(s *environment) error {
 	capacity.SetMinHeap()
 	slog.InfoContext(s, "serving", "address", listener.Addr().String(), "tls", settings.ServesTLS())
 	return errors.Join(web.serveApp(s, h, settings), h.closeAll())
+}
+
+// prepareServing opens the access log and stores what a server notes at its start. On a full disk it leaves that out, so
+// that the server answers reads: the settings wait for the next start, and the clock jobs detect the outage.
+func (h *app) prepareServing(ctx context.Context) error {
+	if h.accessLog != nil {
+		if err := h.accessLog.Check(); err != nil && !errors.Is(err, syscall.ENOSPC) {
+			return fmt.Errorf("GONGDI_ACCESS_LOG: %w", err)
+		}
+	}
+	failure := h.db.ProbeWrite(ctx)
+	if h.startedFull = isFullButServable(ctx, h.db, failure); h.startedFull {
+		slog.WarnContext(ctx, "the disk is full: only reads are served until there is room", "error", failure)
+		return nil
+	}
+	return errors.Join(h.System.SeedRelease(ctx), h.forgetAgreedSettings(ctx))
 }
 
 // Timeouts and size limits of the HTTP server. They are enough for an estate's evening peak, and within what a small
@@ -150,8 +162,10 @@ func (web *webServer) serveApp(ctx context.Context, h *app, settings config.Sett
 		return errors.Join(err, web.closeEarly())
 	}
 	defer release()
-	if err := h.Voting.StartHeartbeat(ctx); err != nil {
-		return errors.Join(err, web.closeEarly())
+	if !h.startedFull {
+		if err := h.Voting.StartHeartbeat(ctx); err != nil {
+			return errors.Join(err, web.closeEarly())
+		}
 	}
 	if _, err := memlimit.SetGoMemLimitWithOpts(memlimit.WithRatio(memoryShare),
 		memlimit.WithProvider(memlimit.ApplyFallback(memlimit.FromCgroup, memlimit.FromSystem))); err != nil {

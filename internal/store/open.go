@@ -15,6 +15,7 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -24,6 +25,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/logger"
 	sqlite "modernc.org/sqlite" // no cgo
+	sqlite3 "modernc.org/sqlite/lib"
 
 	"gongdi/internal/durable"
 )
@@ -75,14 +77,34 @@ func OpenWith(ctx context.Context, address string, options Options) (*DB, error)
 			slog.WarnContext(ctx, "the database is not at its address, because of a #, ? or % in that; "+
 				"name this path in GONGDI_DATABASE", "path", path)
 		}
-		return openSQLite(ctx, path)
+		db, err := openSQLite(ctx, path, "")
+		if lacksRoomForIndex(err) {
+			slog.WarnContext(ctx, "the disk has no room for the database's -shm file, so no other process can open the "+
+				"database until this one ends", "error", err)
+			return openSQLite(ctx, path, exclusiveVFS)
+		}
+		return db, err
 	case kind == string(engineMySQL) && rest != "":
 		return openMySQL(ctx, rest, options)
 	}
 	return nil, ErrAddress
 }
 
-func openSQLite(ctx context.Context, path string) (*DB, error) {
+// exclusiveVFS makes SQLite lock a database for one process, and keep the index of its write-ahead log in memory instead
+// of in the -shm file. Even a reader needs that index.
+const exclusiveVFS = "unix-excl"
+
+// lacksRoomForIndex reports whether SQLite could not create its -shm file, as on a full disk.
+func lacksRoomForIndex(err error) bool {
+	var e *sqlite.Error
+	if runtime.GOOS == "windows" || !errors.As(err, &e) {
+		return false
+	}
+	return e.Code() == sqlite3.SQLITE_IOERR_SHMSIZE || e.Code() == sqlite3.SQLITE_IOERR_SHMOPEN
+}
+
+// openSQLite opens a SQLite file through the named VFS, or through the default one if vfs is empty.
+func openSQLite(ctx context.Context, path, vfs string) (*DB, error) {
 	if err := durable.MakeFolder(filepath.Dir(path)); err != nil {
 		return nil, fmt.Errorf("make the database's folder: %w", err)
 	}
@@ -96,13 +118,13 @@ func openSQLite(ctx context.Context, path string) (*DB, error) {
 	// several times.
 	//
 	// temp_store: otherwise savepoints and large sorts need a temporary folder, which a container may lack.
-	write, err := sqlitePool(ctx, path, 1, sent, url.Values{"_txlock": {"immediate"},
+	write, err := sqlitePool(ctx, path, 1, sent, url.Values{"vfs": {vfs}, "_txlock": {"immediate"},
 		"_pragma": {"synchronous(FULL)", "cache_size(-32768)", "temp_store(MEMORY)"}})
 	if err != nil {
 		return nil, err
 	}
 	read, err := sqlitePool(ctx, path, maxConnections, sent,
-		url.Values{"_pragma": {"query_only(1)", "temp_store(MEMORY)"}})
+		url.Values{"vfs": {vfs}, "_pragma": {"query_only(1)", "temp_store(MEMORY)"}})
 	if err != nil {
 		return nil, errors.Join(err, closePool(write))
 	}
@@ -135,6 +157,9 @@ func restrictToOwner(path string) error {
 func sqlitePool(ctx context.Context, path string, connections int, sent *atomic.Int64,
 	query url.Values) (*gorm.DB, error) {
 	query["_pragma"] = append([]string{"busy_timeout(10000)", "journal_mode(WAL)", "foreign_keys(1)"}, query["_pragma"]...)
+	if query.Get("vfs") == "" { // The driver rejects an empty name.
+		query.Del("vfs")
+	}
 	query.Set("_time_format", "sqlite")
 	query.Set("_texttotime", "1")
 	query.Set("_timezone", "UTC")

@@ -11,6 +11,8 @@ import (
 	mysqldriver "github.com/go-sql-driver/mysql"
 	"golang.org/x/sync/singleflight"
 	"gorm.io/gorm"
+	sqlite "modernc.org/sqlite"
+	sqlite3 "modernc.org/sqlite/lib"
 )
 
 // ErrWriteTimeout is returned when a probe write hangs, as it does when MySQL waits on a full disk.
@@ -79,6 +81,18 @@ func (d *DB) ProbeWrite(ctx context.Context) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
+}
+
+// SuggestsFullDisk reports whether the error of a write may mean a full disk. A MySQL server then often hangs instead
+// of saying so, and SQLite reports an exhausted quota as a plain write error.
+func (d *DB) SuggestsFullDisk(err error) bool {
+	var e *sqlite.Error
+	if errors.As(err, &e) && e.Code() == sqlite3.SQLITE_IOERR_WRITE {
+		return true
+	}
+	kind := FaultOf(err)
+	mayHang := d.engine == engineMySQL && kind == ErrUnavailable
+	return kind == ErrFull || mayHang
 }
 
 const insertProbe = `INSERT INTO idempotency_keys (scope, idempotency_key, digest, answer, created_at)

@@ -31,12 +31,18 @@ type heartbeat struct {
 	SeenAt time.Time
 }
 
-func (s *Service) readHeartbeat(ctx context.Context) (seen time.Time, err error) {
+func readHeartbeat(ctx context.Context, db *store.DB) (seen time.Time, err error) {
 	var row heartbeat
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM heartbeats WHERE name = 'server'").Scan(&row).Error; err != nil {
+	if err := db.Read(ctx).Raw("SELECT * FROM heartbeats WHERE name = 'server'").Scan(&row).Error; err != nil {
 		return seen, fmt.Errorf("read when a server last ran: %w", err)
 	}
 	return row.SeenAt, nil
+}
+
+// HasHeartbeat reports whether a server has run on a database, so that DetectOutage works without StartHeartbeat.
+func HasHeartbeat(ctx context.Context, db *store.DB) (bool, error) {
+	seen, err := readHeartbeat(ctx, db)
+	return !seen.IsZero(), err
 }
 
 func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
@@ -55,7 +61,7 @@ func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
 // If no heartbeat is stored yet, it looks for votes whose final result is overdue by more than longestGap. It takes
 // these as a sign of an outage, and puts their results on hold (暂缓封存) until the street office decides how to continue.
 func (s *Service) StartHeartbeat(ctx context.Context) error {
-	seen, err := s.readHeartbeat(ctx)
+	seen, err := readHeartbeat(ctx, s.DB)
 	if err != nil {
 		return err
 	}
@@ -94,7 +100,7 @@ AND (kind <> 'willingness' OR closes_at > @from OR count_until < @soon) ORDER BY
 func (s *Service) DetectOutage(request context.Context) error {
 	ctx, cancel := detachContext(request)
 	defer cancel()
-	seen, err := s.readHeartbeat(ctx)
+	seen, err := readHeartbeat(ctx, s.DB)
 	now := s.Now()
 	if err != nil || seen.IsZero() || now.Sub(seen).Abs() < heartbeatEvery {
 		return err
@@ -105,7 +111,7 @@ func (s *Service) DetectOutage(request context.Context) error {
 	}
 	var ids []string
 	if now.Sub(seen) > longestGap {
-		switch latest, err := s.readHeartbeat(ctx); {
+		switch latest, err := readHeartbeat(ctx, s.DB); {
 		case err != nil:
 			return err
 		case !latest.Equal(seen): // A server has updated the heartbeat since the first read.
