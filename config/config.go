@@ -259,7 +259,7 @@ func readFile(path string) (values map[string]string, repeated []string, _ error
 		if _, isSet := values[name]; isSet && !slices.Contains(repeated, name) {
 			repeated = append(repeated, name)
 		}
-		values[name] = trimQuotes(strings.TrimSpace(value))
+		values[name] = unquoteValue(strings.TrimSpace(value))
 	}
 	return values, repeated, nil
 }
@@ -274,13 +274,6 @@ func (s *Settings) InspectFile(path string) {
 	if values, repeated, err := readFile(path); err == nil && values["GONGDI_DATABASE"] == s.Database {
 		s.repeated = repeated
 	}
-}
-
-func trimQuotes(value string) string {
-	if n := len(value); n >= 2 && (value[0] == '"' || value[0] == '\'') && value[n-1] == value[0] {
-		return value[1 : n-1]
-	}
-	return value
 }
 
 func (s *Settings) checkSettings() error {

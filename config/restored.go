@@ -81,14 +81,35 @@ func (s Settings) FormatDifferences(backup map[string]string) string {
 	return strings.Join(lines, "\n") + "\n"
 }
 
-// quoteValue quotes a setting's value where needed, for systemd and Docker Compose. It escapes nothing, so a value with
-// a single quote may not be read literally.
+// The escapes that systemd and Docker Compose both read between double quotes.
+var (
+	escapeValue   = strings.NewReplacer(`\`, `\\`, `"`, `\"`, `$`, `\$`)
+	unescapeValue = strings.NewReplacer(`\\`, `\`, `\"`, `"`, `\$`, `$`)
+)
+
+// quoteValue quotes a setting's value where needed, so that systemd, Docker Compose and unquoteValue read it literally.
 func quoteValue(value string) string {
 	switch {
-	case strings.Contains(value, "'"):
-		return `"` + value + `"`
-	case strings.ContainsAny(value, ` "\$#`):
+	// Docker Compose reads a backslash before the closing single quote as an escape.
+	case strings.Contains(value, "'"), strings.HasSuffix(value, `\`):
+		return `"` + escapeValue.Replace(value) + `"`
+	case strings.ContainsAny(value, " \t\r\"\\$#"):
 		return "'" + value + "'"
 	}
 	return value
+}
+
+// unquoteValue removes the quotes around a value in a settings file. It reads backslashes as escapes only if quoteValue
+// writes the value so, and therefore leaves a quoted Windows path such as "\\host\share" intact.
+func unquoteValue(text string) string {
+	n := len(text)
+	isQuoted := n >= 2 && text[n-1] == text[0] && strings.ContainsRune(`"'`, rune(text[0]))
+	if !isQuoted {
+		return text
+	}
+	literal := text[1 : n-1]
+	if value := unescapeValue.Replace(literal); quoteValue(value) == text {
+		return value
+	}
+	return literal
 }
