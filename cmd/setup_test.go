@@ -178,6 +178,7 @@ func TestAnAccountMadeByTheCommandEndsTheSetup(t *testing.T) {
 	data, command := install(t, "production")
 	t.Setenv("GONGDI_DATA_KEY_CREATE", "true")
 	t.Setenv("GONGDI_AREA", "520523001 鼓场街道")
+	t.Setenv("GONGDI_BACKUP_AUTOSTART", "false")
 	h, code := startEmpty(t)
 	h.Post("", "/api/v1/public/setup", newSetup(code, data)).Code(409, "setting_fixed")
 	if exit, said := command(apitest.Password, "staff", "create", "--username", "boss", "--role", "admin", "--area",

@@ -9,7 +9,7 @@ import (
 )
 
 // announceStart prints the link to the first-time setup if the database has no accounts. Otherwise it logs a warning if
-// no backup passphrase is set.
+// no backup passphrase is set and none will be generated.
 func (h *app) announceStart(s *environment, listening net.Addr) error {
 	code, err := h.System.SetupCode(s)
 	if err != nil {
@@ -23,7 +23,7 @@ func (h *app) announceStart(s *environment, listening net.Addr) error {
 		return p.err
 	}
 	status, err := h.System.Backups.ReadStatus(s)
-	if err == nil && !status.HasPassphrase {
+	if err == nil && !status.HasPassphrase && !h.effective.BackupAutostart {
 		slog.WarnContext(s, "no backup passphrase is set, so there are no nightly backups: "+
 			"an administrator sets one in the console under 系统状态")
 	}

@@ -41,6 +41,8 @@ type Settings struct {
 	// DataKeyCreate lets the server create a missing data encryption key if the database is empty, even in production.
 	DataKeyCreate bool   `env:"GONGDI_DATA_KEY_CREATE"`
 	BackupDir     string `env:"GONGDI_BACKUP_DIR"`
+	// BackupAutostart lets the server generate a backup passphrase if no administrator has set one.
+	BackupAutostart bool `env:"GONGDI_BACKUP_AUTOSTART" envDefault:"true"`
 	// PublicURL is the server's address on the internet. It is used, for example, in plain QR codes, for pictures sent
 	// to moderation, and for WeChat's pushes.
 	PublicURL      string   `env:"GONGDI_PUBLIC_URL"`

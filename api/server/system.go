@@ -52,8 +52,8 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now,
 				Settings: o.Settings.Export()},
 			Vault: o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
-			FolderFixed: o.Settings.IsFixed(settings.BackupFolder),
-			Copy:        o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
+			FolderFixed: o.Settings.IsFixed(settings.BackupFolder), Autostart: o.Settings.BackupAutostart,
+			Copy: o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
 		},
 	}
 }

@@ -41,6 +41,9 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	}
 	c.mentionOthers(owner)
 	err = s.checkBackupDisk(ctx, st, &c)
+	if st.PassphraseFile != "" {
+		c.addWarning("备份口令由系统生成，只存在服务器的 " + st.PassphraseFile + "，服务器损坏时备份将无法打开。请设置备份口令并打印恢复单")
+	}
 	return c, err
 }
 

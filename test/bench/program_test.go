@@ -64,7 +64,7 @@ func newProgram(b *testing.B, path, database string, settings ...string) *progra
 		c.Dir, c.Stdin = folder, strings.NewReader(apitest.Password)
 		c.Env = []string{"GONGDI_DATABASE=" + database, "GONGDI_LISTEN=" + listen, "GONGDI_METRICS_LISTEN=" + p.metrics,
 			"GONGDI_RATE_LIMIT=0", "GONGDI_WECHAT_APPID=wx-test", "GONGDI_WECHAT_SECRET=secret",
-			"GONGDI_WECHAT_BASE_URL=" + wechat.URL}
+			"GONGDI_WECHAT_BASE_URL=" + wechat.URL, "GONGDI_BACKUP_AUTOSTART=false"}
 		c.Env = append(c.Env, settings...)
 		return c
 	}

@@ -99,7 +99,7 @@ type backupsBody struct {
 	Warning       string `json:"warning" doc:"a warning that says why there is no verified backup from the last 26 hours, or that the latest backup's files are missing; otherwise empty, as it also is if backups are switched off or the first one is pending"`
 	Folder        string `json:"folder" doc:"the backup folder; empty if backups are switched off"`
 	FolderFixed   bool   `json:"folder_fixed" doc:"true if the server's environment sets the backup folder"`
-	HasPassphrase bool   `json:"has_passphrase"`
+	HasPassphrase bool   `json:"has_passphrase" doc:"true if an administrator has set the backup passphrase"`
 	Incremental   bool   `json:"incremental" doc:"true if each uploaded file is backed up once, beside the nightly backup files"`
 	Office        string `json:"office" doc:"the name of the office that operates this installation, for the recovery sheet (恢复单)"`
 
@@ -129,7 +129,8 @@ func (h *handlers) listBackups(ctx context.Context, _ *struct{}) (*api.Body[back
 	return api.Answer(backupsBody{
 		List: api.AllOf(st.Recent, newBackupBody), OpenLoss: loss,
 		Warning: st.Warning, Folder: st.Folder, FolderFixed: h.System.Backups.FolderFixed,
-		HasPassphrase: st.HasPassphrase, Office: division.Operator(), Incremental: st.Incremental, ForeignPlaces: foreign,
+		Office: division.Operator(), Incremental: st.Incremental, ForeignPlaces: foreign,
+		HasPassphrase: st.HasPassphrase && st.PassphraseFile == "",
 	}), err
 }
 

@@ -37,23 +37,27 @@ type Encryption struct {
 }
 
 // PassphraseLock returns an Encryption that encrypts a backup with a passphrase.
-func PassphraseLock(passphrase string) (Encryption, error) {
+func PassphraseLock(passphrase string) (Encryption, error) { return newLock(passphrase, WorkFactor) }
+
+func newLock(passphrase string, workFactor int) (Encryption, error) {
 	recipient, err := age.NewScryptRecipient(passphrase)
 	if err != nil {
 		return Encryption{}, fmt.Errorf("take the passphrase: %w", err)
 	}
-	recipient.SetWorkFactor(WorkFactor)
+	recipient.SetWorkFactor(workFactor)
 	return Encryption{recipients: []age.Recipient{recipient}, verifier: passphraseIdentity(passphrase)}, nil
 }
 
 // NewKey generates the key pair of automatic backups and returns it as settings to store: the public key, and the
 // private key encrypted with the passphrase. The passphrase itself is never stored.
-func NewKey(passphrase string) (map[string]string, error) {
+func NewKey(passphrase string) (map[string]string, error) { return newKey(passphrase, WorkFactor) }
+
+func newKey(passphrase string, workFactor int) (map[string]string, error) {
 	private, err := age.GenerateX25519Identity()
 	if err != nil {
 		return nil, fmt.Errorf("make the backup key: %w", err)
 	}
-	lock, err := PassphraseLock(passphrase)
+	lock, err := newLock(passphrase, workFactor)
 	if err != nil {
 		return nil, err
 	}
@@ -63,6 +67,7 @@ func NewKey(passphrase string) (map[string]string, error) {
 	}
 	return map[string]string{
 		publicSetting: private.Recipient().String(), privateSetting: base64.StdEncoding.EncodeToString(wrapped),
+		passphraseFileSetting: "",
 	}, nil
 }
 

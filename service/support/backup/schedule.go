@@ -44,6 +44,7 @@ type Service struct {
 	// Folder is the backup folder, unless the stored settings name another. An empty Folder switches backups off.
 	Folder      string
 	FolderFixed bool // Folder is set by the environment and overrides the stored setting
+	Autostart   bool // generate a passphrase if no administrator has set one
 	// Copy is the address of the secondary backup location, in the same format as the uploads' storage address; empty for
 	// none.
 	Copy     string
@@ -94,8 +95,11 @@ func (s *Service) Request(ctx context.Context, caller model.Caller) error {
 // if a copy is due. Only one replica does the work.
 func (s *Service) RunDue(ctx context.Context) error {
 	folder, stored, err := s.readSettings(ctx)
-	if err != nil || folder == "" || stored[publicSetting] == "" {
+	if err != nil || folder == "" {
 		return err
+	}
+	if stored[publicSetting] == "" {
+		return s.autostart(ctx, stored)
 	}
 	failure := s.backUpDue(ctx, folder, stored)
 	return errors.Join(failure, s.copyDue(ctx, folder))

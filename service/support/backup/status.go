@@ -21,10 +21,12 @@ const overdueAfter = 26 * time.Hour
 type Status struct {
 	Folder        string // empty when backups are switched off
 	HasPassphrase bool
-	Incremental   bool
-	Verified      model.Backup   // the last verified backup; zero if there is none
-	Recent        []model.Backup // recent attempts, newest first
-	LossAccepted  bool           // an administrator has accepted the data loss that Verified reports
+	// PassphraseFile is the file that holds the passphrase if the server generated it, and otherwise empty.
+	PassphraseFile string
+	Incremental    bool
+	Verified       model.Backup   // the last verified backup; zero if there is none
+	Recent         []model.Backup // recent attempts, newest first
+	LossAccepted   bool           // an administrator has accepted the data loss that Verified reports
 	// Warning explains in Chinese that a verified backup is overdue, or that the last one's files are missing or
 	// incomplete. It is empty if all is well, if backups are switched off, or if the first backup is about to be made.
 	Warning string
@@ -42,6 +44,7 @@ func (s *Service) ReadStatus(ctx context.Context) (st Status, _ error) {
 		return st, err
 	}
 	st.Folder, st.HasPassphrase, st.Incremental = folder, stored[publicSetting] != "", isIncremental(stored)
+	st.PassphraseFile = stored[passphraseFileSetting]
 	if st.Verified, err = readLast(s.DB.Read(ctx), "state = 'verified'"); err != nil {
 		return st, err
 	}
