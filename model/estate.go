@@ -166,6 +166,7 @@ func (t Tenure) Developer() bool {
 type Owner struct {
 	ID                string `gorm:"primaryKey"`
 	PropertyID        string
+	HomeEstateID      string // the property's estate, which never changes
 	Position          int
 	Kind              OwnerKind
 	Name              string // stored encrypted

@@ -830,7 +830,8 @@ CREATE TABLE estates (
   created_at DATETIME(3) NOT NULL,
   lock_version INT NOT NULL DEFAULT 0,
   retired_at DATETIME(3) NULL,
-  moving_since DATETIME(3) NULL
+  moving_since DATETIME(3) NULL,
+  order_version BIGINT NOT NULL DEFAULT 0
 );
 CREATE INDEX estates_by_name ON estates (name, id);
 CREATE UNIQUE INDEX estates_name ON estates (area_code, name);
@@ -1684,9 +1685,11 @@ CREATE TABLE owners (
   document_kind VARCHAR(20) NOT NULL DEFAULT '',
   address VARCHAR(1700) NOT NULL DEFAULT '',
   old_tail_index VARCHAR(64) NOT NULL DEFAULT '',
-  phone_entered_at DATETIME(3) NULL
+  phone_entered_at DATETIME(3) NULL,
+  home_estate_id VARCHAR(26) NOT NULL DEFAULT ''
 );
 CREATE INDEX owners_document_end ON owners (document_end_index);
+CREATE INDEX owners_estate_tail ON owners (home_estate_id, document_tail_index);
 CREATE INDEX owners_name ON owners (name_index);
 CREATE INDEX owners_phone_end ON owners (phone_end_index, id);
 CREATE INDEX owners_property ON owners (property_id, position);

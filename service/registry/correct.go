@@ -287,5 +287,10 @@ func saveRevision(tx *gorm.DB, r *Revision) error {
 	if err := tx.Create(&r.Entry).Error; err != nil {
 		return fmt.Errorf("keep the history of home %s: %w", r.Property.ID, err)
 	}
+	if !EqualValues(r.Before.Floor, r.After.Floor) {
+		if err := OutdateOrder(tx, r.Property.EstateID); err != nil {
+			return err
+		}
+	}
 	return figurelog.Record(tx, figurelog.Estate, r.Property.EstateID)
 }

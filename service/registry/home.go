@@ -66,7 +66,9 @@ func (s *Service) EncryptHome(p *model.Property, h HomeState) []model.Owner {
 	p.SparePhones = s.Vault.Encrypt(sparePhonesField, strings.Join(h.SparePhones, " "))
 	owners := make([]model.Owner, 0, len(h.Owners))
 	for i, owner := range h.Owners {
-		owners = append(owners, s.encryptOwner(owner, p.ID, i+1))
+		row := s.encryptOwner(owner, p.ID, i+1)
+		row.HomeEstateID = p.EstateID
+		owners = append(owners, row)
 	}
 	return owners
 }

@@ -87,8 +87,18 @@ ON p.estate_id = b.estate_id AND p.building_id = b.id AND p.unit_id = u.id WHERE
 // LacksDocuments returns the SQL condition that no owner of an estate's non-retired homes has an ID number whose last
 // six characters can be matched. estateID is an SQL expression.
 func LacksDocuments(estateID string) string {
-	return "NOT EXISTS (" + store.SelectInOrder + `1 FROM properties h CROSS JOIN owners o ON o.property_id = h.id
-WHERE h.estate_id = ` + estateID + " AND h.retired_at IS NULL AND o.document_tail_index <> '')"
+	return "NOT EXISTS (" + store.SelectInOrder + `1 FROM owners o CROSS JOIN properties h ON h.id = o.property_id
+WHERE o.home_estate_id = ` + estateID + " AND o.document_tail_index > '' AND h.retired_at IS NULL)"
+}
+
+// OutdateOrder raises the version of the order of an estate's homes, which invalidates lists that cache this order. A
+// transaction must call it if it may change a stored home's sort key, or its building's label.
+func OutdateOrder(tx *gorm.DB, estateIDs ...string) error {
+	const raise = "UPDATE estates SET order_version = order_version + 1 WHERE id IN ?"
+	if err := tx.Exec(raise, estateIDs).Error; err != nil {
+		return fmt.Errorf("outdate the order of homes: %w", err)
+	}
+	return nil
 }
 
 // DoorPage is a page of an estate's homes.

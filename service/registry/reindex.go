@@ -98,6 +98,7 @@ func (s *Service) reindexHome(tx *gorm.DB, home model.Property, owners []model.O
 	for i, p := range state.Owners {
 		stored := owners[i]
 		owners[i] = s.encryptOwner(p, home.ID, stored.Position)
+		owners[i].HomeEstateID = stored.HomeEstateID
 		owners[i].PhoneEnteredAt = stored.PhoneEnteredAt
 	}
 	if err := UpdateRows(tx, owners); err != nil {

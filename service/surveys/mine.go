@@ -182,16 +182,21 @@ func partyOf(v *model.Survey, propertyID, residentID string) string {
 	return propertyID
 }
 
-const waitingForResident = `SELECT DISTINCT s.id, s.title, s.closes_at FROM surveys s
-JOIN survey_homes h ON h.survey_id = s.id
-JOIN ` + registry.ActiveBindingsNow + ` b ON b.property_id = h.property_id
-WHERE b.resident_id = @resident AND s.stage = 'published' AND +s.motion_id = '' AND s.opens_at <= @now
-AND s.closes_at > @now AND s.closed_at IS NULL
-AND NOT EXISTS (SELECT 1 FROM survey_responses r
-WHERE r.survey_id = s.id AND r.party_id = CASE s.unit WHEN 'person' THEN @resident ELSE h.property_id END)
-AND NOT EXISTS (SELECT 1 FROM survey_participants p
-WHERE p.survey_id = s.id AND p.party_id = CASE s.unit WHEN 'person' THEN @resident ELSE h.property_id END)
-ORDER BY s.closes_at, s.id`
+// waitingForResident selects the surveys that await a resident's answer. Its arguments are the current time, the
+// resident's id three times, and the current time twice. It begins with her homes and looks each answer up by its key.
+// With NOT EXISTS instead of the outer joins, MariaDB may read all answers of a survey.
+const waitingForResident = store.SelectInOrder + `DISTINCT s.id, s.title, s.closes_at
+FROM ` + registry.ActiveBindingsOfOne + ` b
+CROSS JOIN survey_homes h /*! FORCE INDEX (survey_homes_property) */ ON h.property_id = b.property_id
+CROSS JOIN surveys s ON s.id = h.survey_id
+LEFT JOIN survey_responses r /*! FORCE INDEX (survey_responses_party) */
+ON r.survey_id = s.id AND r.party_id = ` + partyOfHome + `
+LEFT JOIN survey_participants p ON p.survey_id = s.id AND p.party_id = ` + partyOfHome + `
+WHERE s.stage = 'published' AND +s.motion_id = '' AND s.opens_at <= ? AND s.closes_at > ? AND s.closed_at IS NULL
+AND r.party_id IS NULL AND p.party_id IS NULL ORDER BY s.closes_at, s.id`
+
+// partyOfHome is partyOf in SQL, for survey s and its home h. Its argument is the resident's id.
+const partyOfHome = "CASE s.unit WHEN 'person' THEN ? ELSE h.property_id END"
 
 // ListUnanswered lists the open surveys that still await an answer from one of the caller's homes or, in a per-person
 // survey, from the caller. Only ID, title and closing time are set. It omits questionnaires attached to a motion, which
@@ -202,7 +207,8 @@ func (s *Service) ListUnanswered(ctx context.Context, caller model.Caller) ([]mo
 
 func (s *Service) waitingFor(db *gorm.DB, residentID string) ([]model.Survey, error) {
 	var rows []model.Survey
-	err := db.Raw(waitingForResident, map[string]any{"resident": residentID, "now": s.Now()}).Scan(&rows).Error
+	now := s.Now()
+	err := db.Raw(waitingForResident, now, residentID, residentID, residentID, now, now).Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("list the surveys that wait for a resident: %w", err)
 	}

@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"fmt"
 	"testing"
 
 	"gorm.io/gorm"
@@ -227,6 +228,34 @@ func TestACollectionsProgressOnThePhoneFollowsItsHomes(t *testing.T) {
 		c.onPhone(0).Has("已达到")
 		c.reverse(paid).Want(200)
 		c.onPhone(0).Has("已收到0.00元")
+	})
+}
+
+func TestACollectionsPagesFollowTheRegistryAtOnce(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		wantRooms := func(after, want string) {
+			t.Helper()
+			var rooms []string
+			for page := 1; page <= 2; page++ {
+				list := c.Get(c.clerk, c.path(fmt.Sprint("/homes?page_size=2&page=", page))).Want(200)
+				for i := range list.Items("items") {
+					rooms = append(rooms, list.Text("items", i, "room"))
+				}
+			}
+			wantText(t, after, fmt.Sprint(rooms), "["+want+"]")
+		}
+		wantRooms("the start", "101 102 103 104")
+		list := []byte("社区,小区,楼栋,单元,房号,楼层,面积,产权人\n新城社区,筹资里,1栋,1单元,104,3,100,测试丁\n")
+		imported := c.Upload(c.clerk, importsPath, "list.csv", list).Want(201).Text("id")
+		wantRooms("an import", "104 101 102 103") // Homes without a floor come last.
+		c.Post(c.clerk, importsPath+"/"+imported+"/revert", object{"reason": "导错了"}).Want(200)
+		wantRooms("its reversal", "101 102 103 104")
+		c.Do("PATCH", c.clerk, staffHomes+c.flats[1], object{"floor": 5, "reason": "核对"}).Want(200)
+		wantRooms("a correction", "102 101 103 104")
+		c.Post(c.clerk, staffHomes+c.flats[0]+"/renumber", object{"room": "109", "reason": "重编"}).Want(200)
+		wantRooms("a renumbering", "102 103 104 109")
 	})
 }
 

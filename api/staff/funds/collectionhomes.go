@@ -3,7 +3,6 @@ package funds
 import (
 	"context"
 	"net/http"
-	"slices"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -11,7 +10,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
-	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/dues"
 )
@@ -39,22 +37,8 @@ type AskedHomesQuery struct {
 	PropertyID string `query:"property_id" maxLength:"64"`
 }
 
-// viewHomes returns a fund-raising collection (筹资) with its homes filtered by the query. If the query's door number
-// clearly identifies one home, it also returns that home's ID; otherwise the ID is "".
-func (h *handlers) viewHomes(ctx context.Context, c *model.Collection,
-	q *AskedHomesQuery) (v *collection.View, certain string, err error) {
-	v, err = h.Collections.ViewCollection(ctx, c)
-	if err != nil {
-		return nil, "", err
-	}
-	v.Homes = slices.DeleteFunc(v.Homes, func(home dues.AskedHome) bool {
-		return q.Building != "" && home.Building != q.Building || q.PropertyID != "" && home.PropertyID != q.PropertyID
-	})
-	if q.Door() != "" {
-		v.Homes, certain, err = funds.NarrowToDoor(ctx, h.Funds.DB, c.EstateID, q.Door(), v.Homes,
-			func(home *dues.AskedHome) string { return home.PropertyID })
-	}
-	return v, certain, err
+func (q *AskedHomesQuery) toFilter() collection.HomeFilter {
+	return collection.HomeFilter{Building: q.Building, PropertyID: q.PropertyID, Door: q.Door()}
 }
 
 type collectionHomeBody struct {
@@ -86,24 +70,19 @@ func (h *handlers) listAskedHomes(ctx context.Context, c *model.Collection, in *
 	api.Page
 	AskedHomesQuery
 }) (*api.Body[api.List[collectionHomeBody]], error) {
-	v, certain, err := h.viewHomes(ctx, c, &in.AskedHomesQuery)
+	page, err := h.Collections.ListHomes(ctx, c, in.toFilter(), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}
-	rest := v.Homes[min(in.Offset(), len(v.Homes)):]
-	list := api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(v.Homes)), newCollectionHomeBody)
+	list := api.ListOf(page.Homes, int64(page.Total), newCollectionHomeBody)
 	for i := range list.Items {
-		list.Items[i].Certain = list.Items[i].PropertyID == certain
+		list.Items[i].Certain = list.Items[i].PropertyID == page.Certain
 	}
 	return api.Answer(list), nil
 }
 
 func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *AskedHomesQuery) (*api.File, error) {
-	v, _, err := h.viewHomes(ctx, c, in)
-	if err != nil {
-		return nil, err
-	}
-	slips, err := h.Collections.ListSlips(ctx, api.Caller(ctx), v, in.PropertyID != "")
+	slips, err := h.Collections.ListSlips(ctx, api.Caller(ctx), c, in.toFilter())
 	return answerWithFile(staff.PDFType, "slips-"+c.ID+".pdf", document.WriteSlips, slips, err)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/funds"
@@ -12,15 +13,24 @@ import (
 
 var errSlipsPaused = fault.New(fault.Conflict, "collection_paused", "改造方案的表决已撤销、被推翻或结果待定，继续筹资以后才能打印交款通知单")
 
-// ListSlips returns the payment slips (交款通知单) for the homes in v that are due a reminder to pay, and records the export
-// in the audit log. isNamed means that staff asked for one particular home. That home gets a slip for its unpaid amount
-// even if it has declined to pay or says that it has paid.
-func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View, isNamed bool) (*document.Slips, error) {
-	if v.Stage != model.CollectionOpen {
+// ListSlips returns the payment slips (交款通知单) for the homes that match f and are due a reminder to pay, and records the
+// export in the audit log. A home that f names by its id gets a slip for its unpaid amount even if it has declined to
+// pay or says that it has paid.
+func (s *Service) ListSlips(ctx context.Context, caller model.Caller, c *model.Collection,
+	f HomeFilter) (*document.Slips, error) {
+	if c.Stage != model.CollectionOpen {
 		return nil, funds.ErrCollectionNotOpen
 	}
-	if v.IsPausedByVote() {
+	if c.IsPausedByVote() {
 		return nil, errSlipsPaused
+	}
+	page, err := s.ListHomes(ctx, c, f, 0, store.AllRows)
+	if err != nil {
+		return nil, err
+	}
+	v, err := newView(s.DB.Read(ctx), c, page.Homes, 0)
+	if err != nil {
+		return nil, err
 	}
 	from, err := s.NewProvenance(s.DB.Read(ctx), caller)
 	if err != nil {
@@ -35,7 +45,7 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, v *View, i
 		Address: office.AddressWithHours(), Telephone: office.Telephone}
 	for i := range v.Homes {
 		h := &v.Homes[i]
-		isWanted := isNamed && h.Unpaid() > 0
+		isWanted := f.PropertyID != "" && h.Unpaid() > 0
 		if isWanted || h.IsToRemind(s.Now()) {
 			area := h.Area
 			if h.CheckedArea != nil && *h.CheckedArea > 0 && h.Asked != h.Standard {

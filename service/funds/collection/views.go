@@ -29,31 +29,43 @@ func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (*Vie
 }
 
 func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *View, err error) {
-	v = &View{}
 	var homes []dues.AskedHome
 	var left quantity.Fen
+	var obstacle string
 	if c.Stage == model.CollectionDraft {
-		homes, v.Obstacle, err = s.previewHomes(db, c)
+		homes, obstacle, err = s.previewHomes(db, c)
 	} else {
 		homes, left, err = dues.ListAskedHomes(db, c)
 	}
 	if err != nil {
 		return nil, err
 	}
+	if v, err = newView(db, c, homes, left); err != nil {
+		return nil, err
+	}
+	v.Obstacle = obstacle
+	v.IsOverdue = v.IsOverdueOn(quantity.DateOf(s.Now()))
+	return v, s.decryptReasons(v.Homes)
+}
+
+// newView returns a collection with the given homes and their totals. left is the money that the collection still has.
+func newView(db *gorm.DB, c *model.Collection, homes []dues.AskedHome, left quantity.Fen) (*View, error) {
 	summary, err := dues.Summarize(db, c, homes, left)
 	if err != nil {
 		return nil, err
 	}
-	v.Summary = *summary
-	v.IsOverdue = v.IsOverdueOn(quantity.DateOf(s.Now()))
-	for i := range v.Homes {
-		h := &v.Homes[i]
+	payTo, err := funds.ReadPayAccount(db, c.EstateID)
+	return &View{Summary: *summary, PayTo: payTo}, err
+}
+
+func (s *Service) decryptReasons(homes []dues.AskedHome) (err error) {
+	for i := range homes {
+		h := &homes[i]
 		if h.Reason, err = s.Vault.Decrypt(homeReason, h.Reason); err != nil {
-			return nil, fmt.Errorf("read the exemption of home %s: %w", h.PropertyID, err)
+			return fmt.Errorf("read the exemption of home %s: %w", h.PropertyID, err)
 		}
 	}
-	v.PayTo, err = funds.ReadPayAccount(db, c.EstateID)
-	return v, err
+	return nil
 }
 
 func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views []*View, err error) {

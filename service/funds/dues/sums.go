@@ -2,6 +2,8 @@ package dues
 
 import (
 	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -13,12 +15,13 @@ import (
 	"gongdi/model/rule/collect"
 )
 
-// Sums caches the totals and the refunds due of collections (筹资), which are shown on an owner's page. An entry is used
-// only while its ledger's version is unchanged, so every server replica sees a change at once. Writes never read this
-// cache.
+// Sums caches what depends on all homes of a collection (筹资): its totals, the refunds due and the order of the homes.
+// An entry is used only while its version is unchanged, so every server replica sees a change at once. Writes never
+// read this cache.
 type Sums struct {
 	totals   cache.Cache[string, versioned[*total]]
 	accounts cache.Cache[string, versioned[*Account]]
+	orders   cache.Cache[string, versioned[[]ListedHome]]
 }
 
 type versioned[T any] struct {
@@ -38,13 +41,16 @@ func OutdateSums(tx *gorm.DB, estateID string) error {
 
 const ofEstate = " WHERE purpose_type = 'estate' AND purpose_id = ?"
 
+// versionOfEstate adds two counters that only rise, so it changes whenever either does.
+const versionOfEstate = "SELECT sums_version + (SELECT order_version FROM estates WHERE id = ?) FROM ledgers" + ofEstate
+
 // readCached returns the figures that the given cache holds for the fund-raising collection c (筹资). If there are none,
-// or OutdateSums has since raised the version number of the estate's ledger, it calls read and caches the result. It
+// or OutdateSums or registry.OutdateOrder has since raised the estate's version, it calls read and caches the result. It
 // reads the version first, so that cached figures are never older than the version stored with them.
 func readCached[T any](db *gorm.DB, from *cache.Cache[string, versioned[T]], c *model.Collection, now time.Time,
 	read func() (T, error)) (value T, err error) {
 	var version int64
-	if err := db.Raw("SELECT sums_version FROM ledgers"+ofEstate, c.EstateID).Scan(&version).Error; err != nil {
+	if err := db.Raw(versionOfEstate, c.EstateID, c.EstateID).Scan(&version).Error; err != nil {
 		return value, fmt.Errorf("read the ledger version of estate %s: %w", c.EstateID, err)
 	}
 	entry, ticket, found := from.Get(c.ID, now)
@@ -79,8 +85,20 @@ func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, 
 	case h.SellerKeeps:
 		h.HomeMoney = HomeMoney{Received: h.Received, Arriving: h.Arriving}
 		return h, nil
-	case h.Received == 0, c.EndedAt == nil && h.Received <= h.Asked:
-		return h, nil
+	}
+	return h, s.addRefunds(db, c, now, h)
+}
+
+// addRefunds sets the refunds that are due to the given homes of a collection, which depend on all its other homes.
+func (s *Sums) addRefunds(db *gorm.DB, c *model.Collection, now time.Time, homes ...*AskedHome) error {
+	mayBeRefunded := func(h *AskedHome) bool {
+		if c.EndedAt != nil {
+			return h.Received != 0
+		}
+		return h.Received > h.Asked
+	}
+	if !slices.ContainsFunc(homes, mayBeRefunded) {
+		return nil
 	}
 	account, err := readCached(db, &s.accounts, c, now, func() (*Account, error) {
 		current, err := ReadCollection(db, c.ID) // c may be older than the version
@@ -90,12 +108,48 @@ func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, 
 		return ReadAccount(db, current, "")
 	})
 	if err != nil {
-		return nil, err
+		return err
 	}
-	refunds := SumPayments(account.ByPledge[h.ID])
-	h.Claim = refunds.Claim
-	h.RefundDue = refunds.RefundDue
-	return h, nil
+	for _, h := range homes {
+		refunds := SumPayments(account.ByPledge[h.ID])
+		h.Claim = refunds.Claim
+		h.RefundDue = refunds.RefundDue
+		h.Refunds = refunds.Refunds
+	}
+	return nil
+}
+
+// ListedHome is a home's entry in the order of a collection's homes.
+type ListedHome struct{ PropertyID, Building string }
+
+const orderOfHomes = `SELECT h.property_id, b.label AS building FROM collections c
+JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
+JOIN buildings b ON b.id = p.building_id WHERE c.id = ? AND ` + isStillAsked + " ORDER BY p.sort_key, p.id"
+
+// ReadOrder returns the homes of a published collection in door-to-door order. The caller must not change the result.
+func (s *Sums) ReadOrder(db *gorm.DB, c *model.Collection, now time.Time) ([]ListedHome, error) {
+	return readCached(db, &s.orders, c, now, func() (homes []ListedHome, _ error) {
+		if err := db.Raw(orderOfHomes, c.ID).Scan(&homes).Error; err != nil {
+			return nil, fmt.Errorf("order the homes of collection %s: %w", c.ID, err)
+		}
+		return homes, nil
+	})
+}
+
+// ReadHomes returns the given homes of a published collection with their payments and refunds, by property id.
+func (s *Sums) ReadHomes(db *gorm.DB, c *model.Collection, propertyIDs []string,
+	now time.Time) (map[string]*AskedHome, error) {
+	byID := make(map[string]*AskedHome, len(propertyIDs))
+	for some := range slices.Chunk(propertyIDs, store.IDsAtOnce) {
+		homes, err := ListHomesWhere(db, gorm.Expr("h.collection_id = ? AND h.property_id IN ?", c.ID, some))
+		if err != nil {
+			return nil, err
+		}
+		for i := range homes {
+			byID[homes[i].PropertyID] = &homes[i]
+		}
+	}
+	return byID, s.addRefunds(db, c, now, slices.Collect(maps.Values(byID))...)
 }
 
 // SummarizeForOwner returns a summary of a published collection with only the given homes, and with the totals needed

@@ -86,6 +86,11 @@ func (e *importRun) enterSite(site *listedEstate) error {
 	if !e.isStoring() {
 		return nil
 	}
+	if len(differing) > 0 {
+		if err := registry.OutdateOrder(e.tx, site.estate.ID); err != nil {
+			return err
+		}
+	}
 	return figurelog.Record(e.tx, figurelog.Estate, site.estate.ID)
 }
 

@@ -186,6 +186,9 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	if err := figurelog.Record(r.tx, figurelog.Estate, estates...); err != nil {
 		return err
 	}
+	if err := registry.OutdateOrder(r.tx, estates...); err != nil {
+		return err
+	}
 	if err := r.RestoreOwners(r.tx, revisions); err != nil {
 		return err
 	}

@@ -123,7 +123,7 @@ func (l *layout) save(tx *gorm.DB) (former []model.FormerLabel, _ error) {
 			return nil, fmt.Errorf("store the label of %s %s: %w", n.Level, n.ID, err)
 		}
 	}
-	return former, nil
+	return former, registry.OutdateOrder(tx, l.estateID)
 }
 
 func (l *layout) saveNode(tx *gorm.DB, n *node) error {
