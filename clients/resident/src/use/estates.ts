@@ -13,6 +13,8 @@ export function nameEstate(place: string | undefined, homes: Home[] = readSeenHo
   return homes.find((h) => [h.estate_id, h.building_id, h.unit_id, h.property_id].includes(place))?.estate ?? ''
 }
 
-/** inEstate puts nameEstate before a row's line. */
-export const inEstate = (place: string | undefined, line: string, homes?: Home[]): string =>
-  [nameEstate(place, homes), line].filter(Boolean).join('，')
+/** inEstate puts nameEstate before a row's line that does not have it. */
+export function inEstate(place: string | undefined, line: string, homes?: Home[]): string {
+  const estate = nameEstate(place, homes)
+  return line.includes(estate) ? line : [estate, line].filter(Boolean).join('，')
+}
