@@ -1,1 +1,0 @@
-function i(i){var n;const o=[[/iPhone/,"苹果手机"],[/HUAWEI|HONOR/i,"华为手机"],[/Xiaomi|Redmi|MI /i,"小米手机"],[/OPPO/i,"OPPO手机"],[/vivo/i,"vivo手机"],[/Android/,"安卓手机"],[/Windows|Macintosh|Linux/,"电脑"]].find(([n])=>n.test(i));return null!=(n=null==o?void 0:o[1])?n:"一部手机"}export{i as d};
