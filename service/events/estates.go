@@ -60,7 +60,7 @@ func (s *Services) estateEvents() []endings.Event {
 		Columns: "area_code estate_id",
 		Unaffected: map[string]string{
 			"their area is read from the estate": `bindings body_members buildings estate_findings project_days
-				doubts outside_records properties survey_homes survey_responses units`,
+				doubts outside_records owners properties survey_homes survey_responses units`,
 			"what was recorded of an area on its day": "assessments audit_log overview_days",
 			"an office's own, not an estate's": `area_settings assessment_items assessment_objections bank_lists
 				joint_decisions joint_meetings lift_presets staff supervision_visits`,

@@ -20,7 +20,7 @@ var sectionHeads = []struct{ kind, name string }{
 	{"privacy_acceptances", "同意过的告知"}, {"message_consents", "微信提醒"}, {"sessions", "登录的手机"},
 	{"paper_signatures", "纸上签的字"}, {"lift_hearings", "社区记下的电梯意见"}, {"lift_campaigns", "发起装电梯"},
 	{"committee_seats", "在小区担任的职务"}, {"representations", "当房主的代表"}, {"scrutineer_of", "当监票人"},
-	{"objection_steps", "意见的答复"}, {"content_checks", "留言的审核"}, {"anonymous_surveys", "参加的不记名调查"},
+	{"objection_steps", "意见的办理经过"}, {"content_checks", "留言的审核"}, {"anonymous_surveys", "参加的不记名调查"},
 	{"wrong_tries", "找家时没对上的"}, {"message_consent_entries", "微信提醒的记录"},
 	{"evidence_requests", "向街道要数票的材料"}, {"phone_calls", "社区打的电话"}, {"sms", "社区发的短信"},
 	{"account", "账号"}, {"wechat", "微信"},

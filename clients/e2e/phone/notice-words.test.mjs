@@ -77,6 +77,7 @@ test('her text outlasts 返回 and 收回, which asks first', async (t) => {
   assert.equal((await listSaid(id, 'objections'))[0].status, 'submitted')
   await p.tap('不提了，收回')
   await p.tap('收回，不提了')
+  await p.sees('您的意见已经收回了')
   await p.tap('我有意见')
   assert.equal(await typed(p), '离楼太近')
   assert.equal((await listSaid(id, 'objections'))[0].status, 'withdrawn')

@@ -39,6 +39,7 @@ watch(readList, (named) => (list.value = named ?? (tabs.value.includes(list.valu
 const filter = computed(() => ({ list: list.value === 'all' ? undefined : list.value, q: words.value.trim() || undefined, estate_id: estateId.value }))
 const address = computed(() => ({ ...filter.value, list: list.value === 'mine' ? undefined : list.value }))
 watch(filter, () => (page.value = 1))
+watch(() => props.id, (id) => id && window.scrollTo(0, 0)) // The case begins beside the top of the list.
 
 const cases = useQuery(() => want(api.GET('/api/v1/staff/complaints', { params: { query: { ...filter.value, page: page.value, page_size: SIZE } } })))
 const items = computed(() => cases.data.value?.items ?? [])

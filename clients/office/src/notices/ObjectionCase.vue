@@ -36,10 +36,10 @@ watchEffect(() => steps.value.some((step) => step === form.status) || (form.stat
 
 <template>
   <div class="objection">
-    <p><b>{{ objection.label }} {{ objection.from }}</b> <span class="tag wait">{{ CODES.objection_status[objection.status] }}</span> <span class="soft">{{ day(objection.at) }}提出，{{ day(objection.due_on) }}前答复</span>
+    <p><b>{{ objection.label }} {{ objection.from }}</b> <span class="tag wait">{{ CODES.objection_status[objection.status] }}</span> <span class="soft">{{ day(objection.at) }}提出<template v-if="objection.status !== 'withdrawn'">，{{ day(objection.due_on) }}前答复</template></span>
       <CorrectButton :id="objection.id" of="objections" name="异议" :words="objection.from ? undefined : '更正记录'" @corrected="$emit('answered')" /></p>
     <p>{{ objection.text }} <FileLinks :paths="objection.file_ids.map((file) => `/api/v1/staff/notices/${noticeId}/files/${file}`)" words="查看材料" /></p>
-    <p v-for="(step, i) in objection.steps" :key="step.id" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}：{{ step.words }}{{ step.corrected_at && '（已更正）' }}
+    <p v-for="(step, i) in objection.steps" :key="step.id" class="soft">{{ day(step.at) }} {{ CODES.objection_status[step.status] }}{{ step.words && '：' + step.words }}{{ step.corrected_at && '（已更正）' }}
       <CorrectButton v-if="step.words" :id="step.id" of="objection-steps" :name="`异议的第 ${i + 1} 步`" @corrected="$emit('answered')" /></p>
     <form v-if="isOpen" @submit.prevent="answer.run">
       <select v-model="form.status" class="in" required aria-label="办理状态"><option value="" disabled>请选择结果</option><option v-for="status in steps" :key="status" :value="status">{{ CODES.objection_status[status] }}</option></select>

@@ -28,6 +28,13 @@ export function replaceBy(page: string, parts?: Parts): void {
   uni.redirectTo({ url: address(page, parts), fail })
 }
 
+/** returnTo leaves a form for the page about its subject. If that opened the form, it is not stacked a second time. */
+export function returnTo(page: string, parts?: Parts): void {
+  const pages = getCurrentPages()
+  if (pages[pages.length - 2]?.route === 'pages/' + page) goBack()
+  else replaceBy(page, parts)
+}
+
 export function goHome(): void {
   shieldFromSecondTap()
   uni.reLaunch({ url: address('home/index'), fail })

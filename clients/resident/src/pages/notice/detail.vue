@@ -32,6 +32,7 @@ const { data: notice, failed, strip, show } = useCheckedQuery(() => 'notice.' + 
   call('get', '/api/v1/notices/{id}', { path: { id: id.value } }),
 )
 const mine = computed(() => notice.value?.my_objections.filter((o) => o.status !== 'withdrawn').sort(newestFirst) ?? [])
+const hasTakenBack = computed(() => !mine.value.length && !!notice.value?.my_objections.length)
 const ownHead = computed(() => (mine.value.length > 1 ? `您提了${mine.value.length}条意见` : '您的意见，' + objectionWord(mine.value[0])))
 const ownAloud = computed(() => mine.value.flatMap((o) => [mine.value.length > 1 ? objectionWord(o) : '', o.text, latestReply(o)?.words ?? '', o.overdue ? sayObjectionDue(o) : '']))
 const office = computed(() => notice.value?.overdue_telephone)
@@ -110,6 +111,7 @@ async function know() {
   <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :strip="strip" :step="notice.version + notice.status" :aloud="whyWithdrawn ? withdrawnAloud : [head, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sayText(notice.body), ...corrections]">
     <WithdrawnNote v-if="whyWithdrawn" :title="notice.title" :why="whyWithdrawn" />
     <view v-else class="ask">{{ head }}</view>
+    <view v-if="hasTakenBack" class="paper strong text">您的意见已经收回了。</view>
     <view v-if="notice.issuer" class="lead small"><LineIcon name="landmark" />{{ notice.issuer }}</view>
     <view v-if="notice.reference" class="small">{{ notice.reference }}</view>
     <view v-if="happening && !whyWithdrawn" class="paper strong text">{{ isMoved ? '时间改了：' : '' }}{{ happening }}</view>

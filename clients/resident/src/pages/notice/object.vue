@@ -5,7 +5,7 @@ import { call } from '../../api/call'
 import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Pictures from '../../parts/Pictures.vue'
 import Screen from '../../parts/Screen.vue'
-import { replaceBy } from '../../platform/navigate'
+import { returnTo } from '../../platform/navigate'
 import { askForNews, learnNews, sayHowTold } from '../../platform/news'
 import { onPageLoad } from '../../platform/params'
 import { usePictures } from '../../use/files'
@@ -24,7 +24,7 @@ const { data: notice, show } = useQuery(
   () => call('get', '/api/v1/notices/{id}', { path: { id: id.value } }),
 )
 const { running, refused, noNetwork, held, submit, again } = useWrite(name, () =>
-  replaceBy('notice/detail', { id: id.value }),
+  returnTo('notice/detail', { id: id.value }),
 )
 onPageLoad((q) => {
   id.value = q.id ?? ''
