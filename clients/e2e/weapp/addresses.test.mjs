@@ -30,7 +30,7 @@ const ADDRESSES = [
   ['c0571d2', 'code', 'door/index?scene=p:{sealed}', 'paperVoter', '您家在纸上投了票'],
   ['7d6a9f1', 'code', 'check/index?scene={checkCode}', 'stranger', '登录：通过'],
 
-  ['00c3fcf', 'message', 'inbox/index', 'owner', '您反映的事'],
+  ['00c3fcf', 'message', 'inbox/index', 'owner', '楼道的灯坏了，办好了吗'],
   ['00c3fcf', 'message', 'motion/detail?id={motion}', 'owner', '弃权'],
   ['00c3fcf', 'message', 'motion/detail?id={sealed}', 'paperVoter', '通过'],
   ['00c3fcf', 'message', 'notice/detail?id={notice}', 'owner', '更换总阀门'],
