@@ -72,8 +72,8 @@ func (c serveCommand) Run(s *environment) error {
 	return errors.Join(web.serveApp(s, h, settings), h.closeAll())
 }
 
-// prepareServing opens the access log and stores what a server notes at its start. On a full disk it leaves that out, so
-// that the server answers reads: the settings wait for the next start, and the clock jobs detect the outage.
+// prepareServing opens the access log and stores what a server notes at its start. On a full disk it leaves that out,
+// so that the server answers reads: the settings wait for the next start, and the clock jobs detect the outage.
 func (h *app) prepareServing(ctx context.Context) error {
 	if h.accessLog != nil {
 		if err := h.accessLog.Check(); err != nil && !errors.Is(err, syscall.ENOSPC) {

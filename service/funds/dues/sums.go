@@ -45,8 +45,8 @@ const ofEstate = " WHERE purpose_type = 'estate' AND purpose_id = ?"
 const versionOfEstate = "SELECT sums_version + (SELECT order_version FROM estates WHERE id = ?) FROM ledgers" + ofEstate
 
 // readCached returns the figures that the given cache holds for the fund-raising collection c (筹资). If there are none,
-// or OutdateSums or registry.OutdateOrder has since raised the estate's version, it calls read and caches the result. It
-// reads the version first, so that cached figures are never older than the version stored with them.
+// or OutdateSums or registry.OutdateOrder has since raised the estate's version, it calls read and caches the result.
+// It reads the version first, so that cached figures are never older than the version stored with them.
 func readCached[T any](db *gorm.DB, from *cache.Cache[string, versioned[T]], c *model.Collection, now time.Time,
 	read func() (T, error)) (value T, err error) {
 	var version int64

@@ -69,7 +69,8 @@ func (s *Service) autostart(ctx context.Context, stored map[string]string) error
 		return nil
 	}
 	if err == nil {
-		slog.WarnContext(ctx, "generated a backup passphrase: copy it off this machine, or set one in the console", "path", path)
+		slog.WarnContext(ctx, "generated a backup passphrase: copy it off this machine, or set one in the console",
+			"path", path)
 	}
 	return err
 }
