@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"strings"
@@ -95,7 +96,7 @@ func WriteFiling(w io.Writer, f *Filing) error {
 	t := table{columns: []column{{"序号", 1, centred}, {"姓名", 2.4, centred}, {"职务", 2, centred},
 		{"房屋", 3.4, flushLeft}, {"任职日期", 3, centred}}, below: signedAndSealedHeight + 2*bodyLead}
 	for i, m := range f.Members {
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), m.Name, m.Office, orElse(m.Home, "未登记"), dayText(m.SinceOn)})
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), m.Name, m.Office, cmp.Or(m.Home, "未登记"), dayText(m.SinceOn)})
 	}
 	s.drawTable(t)
 	s.endFiling(f, "名单截至"+dayText(f.PrintedOn)+"。候补委员按所列顺序递补。", f.Committee, "主任")

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -102,7 +103,7 @@ func (s *sheet) drawAddressSheet(p Papers, i int) {
 	s.y += bodyLead
 	s.drawTitle("请您填写并交回" + name)
 	s.writeInSize(letterSize, fmt.Sprintf("现就“%s”征求您的意见，随信寄上%s%s的%s。请您填写、签名，并写明日期。",
-		orElse(p.Title, p.Motions[0].Title), p.Estate, shorten(joinLabels(v.homeLabels()), 80), name))
+		cmp.Or(p.Title, p.Motions[0].Title), p.Estate, shorten(joinLabels(v.homeLabels()), 80), name))
 	s.y += bodyLead / 2
 	s.drawVerdict("请在" + instantText(p.earliestClose()) + "前寄到或交回")
 	lines := []string{"以收到的时间为准，请留出邮寄时间。", "寄回地址：" + p.Mailing.ReturnTo}

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 )
@@ -177,7 +178,7 @@ func (f *pollForm) drawQuestions() {
 
 func (f *pollForm) drawQuestion(index int, width float64) {
 	m := f.p.Motions[index]
-	question := orElse(m.Question, m.Title)
+	question := cmp.Or(m.Question, m.Title)
 	questionStyle := f.questionStyle(question)
 	above, below := m.explanation()
 	text := strings.Join([]string{above, below, f.v.Notes[index], m.Replaces}, "\n")
@@ -227,7 +228,7 @@ func (f *pollForm) drawFoot() {
 	endBand()
 	f.y += 4
 	closes := f.p.earliestClose()
-	handIn := Period{Closes: closes}.sayMoment(closes) + "前交到" + orElse(f.p.BallotBox, f.p.Convener)
+	handIn := Period{Closes: closes}.sayMoment(closes) + "前交到" + cmp.Or(f.p.BallotBox, f.p.Convener)
 	if f.p.Address != "" {
 		handIn += "（" + f.p.Address + "）"
 	}

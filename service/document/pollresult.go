@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -22,7 +23,7 @@ func (s *sheet) drawPollResult(r *Result) {
 func (p pollResult) draw() float64 {
 	r := p.r
 	p.drawName(30, 44, "结果")
-	p.drawAcross(22, 0, shorten(orElse(r.Question, r.Text), 100))
+	p.drawAcross(22, 0, shorten(cmp.Or(r.Question, r.Text), 100))
 	p.drawAcross(104, bold, r.outcomeText())
 	p.drawAcross(28, bold, fmt.Sprintf("共%d户，%d户参与，%d户同意", r.Roll.Heads, r.Participating.Heads, r.Agree.Heads))
 	if r.Outcome != Passed || r.IsSuspended {

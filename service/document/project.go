@@ -123,7 +123,7 @@ func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	s.drawHeading("验收结论")
 	s.drawVerdict(map[bool]string{true: "验收合格", false: "未通过验收，整改后复验"}[p.Qualified])
 	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion},
-		fact{"居民参与", orElse(p.Review, "未登记")})
+		fact{"居民参与", cmp.Or(p.Review, "未登记")})
 	then := "整改完成后另行组织验收，并再次报告。"
 	if p.Qualified {
 		p.drawWarranty(s)
@@ -182,7 +182,7 @@ func HandoverRecord(w io.Writer, p ProjectPaper) error {
 	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收结论",
 		map[bool]string{true: "合格", false: "整改后复验"}[p.Qualified]})
 	p.drawWarranty(s)
-	s.drawParagraph("保修期内出现质量问题的，由施工单位负责维修，" + orElse(p.Party, "代建单位") + "负责督促。")
+	s.drawParagraph("保修期内出现质量问题的，由施工单位负责维修，" + cmp.Or(p.Party, "代建单位") + "负责督促。")
 	p.drawCountyWords(s)
 	s.needHeight(14 * bodyLead)
 	s.drawHeading("移交")
@@ -214,13 +214,6 @@ func (p ProjectPaper) drawCountyWords(s *sheet) {
 		s.drawParagraph(fmt.Sprintf("“%s”一步于%s经%s同意放行，理由：%s。当时的情况：%s。", w.Step, dayText(w.On), p.County,
 			strings.TrimSuffix(w.Reason, "。"), strings.Join(w.Lacked, "；")))
 	}
-}
-
-func orElse(text, otherwise string) string {
-	if text == "" {
-		return otherwise
-	}
-	return text
 }
 
 func (p ProjectPaper) drawOverview(s *sheet) {

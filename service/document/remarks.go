@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -107,7 +108,7 @@ func (r *Result) correctionEffect() string {
 	case r.isAssembly():
 		return effects.String()
 	case r.Selection != nil && r.Uncorrected != Undetermined:
-		return "按发布时的名册计算，当选的为：" + orElse(joinLabels(r.Selection.ElectedUncorrected), "无") + "。"
+		return "按发布时的名册计算，当选的为：" + cmp.Or(joinLabels(r.Selection.ElectedUncorrected), "无") + "。"
 	case r.Uncorrected != r.Outcome:
 		return "按发布时的名册计算，结论为“" + r.Uncorrected.outcomeText() + "”，与本公告的结论不同。"
 	}

@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -96,7 +97,7 @@ func WriteScheme(w io.Writer, p Scheme) error {
 		}
 		s.drawTable(t)
 	}
-	s.endingSealed(words, p.Issuer, orElse(p.publicationText(), dayText(quantity.DateOf(p.WrittenAt))))
+	s.endingSealed(words, p.Issuer, cmp.Or(p.publicationText(), dayText(quantity.DateOf(p.WrittenAt))))
 	return s.writeFile(w)
 }
 

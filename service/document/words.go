@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -113,7 +114,7 @@ func instantText(t time.Time) string {
 
 // dayText formats a date in Chinese. For an empty date it returns blanks to fill in by hand.
 func dayText(d quantity.Date) string {
-	return orElse(d.Words(), "　　年　　月　　日")
+	return cmp.Or(d.Words(), "　　年　　月　　日")
 }
 
 // dayInCell formats a date for a narrow column, with the year on its own line.
@@ -150,7 +151,7 @@ func (r *Result) explainOutcome() string {
 	case r.Outcome == Passed:
 		return "参与表决的和其中同意的，人数和专有部分面积都达到了法定要求。"
 	case r.Outcome != NotPassed:
-		return "待定的原因：" + orElse(r.UndeterminedReason, "结论取决于法律没有明文的情形。")
+		return "待定的原因：" + cmp.Or(r.UndeterminedReason, "结论取决于法律没有明文的情形。")
 	case r.Participating.Heads == 0:
 		return "未通过的原因：没有人参与。"
 	}

@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -191,7 +192,7 @@ func (e *importRun) readHoldings(d *division) (holdings []*holding, _ error) {
 	if len(sites) == 0 || len(areas) == 0 {
 		return nil, nil
 	}
-	query, args := holdingsIn, []any{access.Area(d.street), firstNonEmpty(e.id, "-")}
+	query, args := holdingsIn, []any{access.Area(d.street), cmp.Or(e.id, "-")}
 	if len(areas) <= areasQueried {
 		query, args = query+" AND p.area IN ?", append(args, slices.Collect(maps.Keys(areas)))
 	}

@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -273,7 +274,7 @@ func withPhonesOf(stored, listed []registry.Person) []registry.Person {
 	owners := slices.Clone(stored)
 	for i, o := range matchPeople(listed, owners) {
 		if o != nil {
-			o.Phone, o.Address = mergePhone(listed[i].Phone, o.Phone), firstNonEmpty(listed[i].Address, o.Address)
+			o.Phone, o.Address = mergePhone(listed[i].Phone, o.Phone), cmp.Or(listed[i].Address, o.Address)
 		}
 	}
 	return owners

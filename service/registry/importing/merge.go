@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"cmp"
 	"slices"
 
 	rule "gongdi/model/rule/roster"
@@ -19,27 +20,20 @@ func mergeHome(before, said registry.HomeState) registry.HomeState {
 	}
 	if after.Floor == nil {
 		after.Floor = before.Floor
-		after.FloorPrinted = firstNonEmpty(after.FloorPrinted, before.FloorPrinted)
+		after.FloorPrinted = cmp.Or(after.FloorPrinted, before.FloorPrinted)
 	}
-	after.Use = firstNonEmpty(after.Use, before.Use)
-	after.Certificate = firstNonEmpty(after.Certificate, before.Certificate)
-	after.Tenure = firstNonEmpty(after.Tenure, before.Tenure)
-	after.Note = firstNonEmpty(after.Note, before.Note)
+	after.Use = cmp.Or(after.Use, before.Use)
+	after.Certificate = cmp.Or(after.Certificate, before.Certificate)
+	after.Tenure = cmp.Or(after.Tenure, before.Tenure)
+	after.Note = cmp.Or(after.Note, before.Note)
 	after.Owners = mergeOwners(before, said)
 	if len(after.SparePhones) == 0 {
 		after.SparePhones = before.SparePhones
 	}
 	after.DropSellersPhones(before)
-	after.Occupancy = firstNonEmpty(said.Occupancy, before.OccupancyUnder(after.Owners))
+	after.Occupancy = cmp.Or(said.Occupancy, before.OccupancyUnder(after.Owners))
 	after.AssessCompleteness(said.Incomplete, before.Incomplete)
 	return after
-}
-
-func firstNonEmpty[T ~string](a, b T) T {
-	if a == "" {
-		return b
-	}
-	return a
 }
 
 // mergePhone returns the imported phone number, or the stored one if the imported one is missing, or is invalid while
@@ -50,7 +44,7 @@ func mergePhone(listed, stored string) string {
 			return stored
 		}
 	}
-	return firstNonEmpty(listed, stored)
+	return cmp.Or(listed, stored)
 }
 
 func mergeOwners(before, said registry.HomeState) []registry.Person {
@@ -80,7 +74,7 @@ func mergeOwners(before, said registry.HomeState) []registry.Person {
 		if rule.FitsPartialName(registry.NameKey(o.Name), registry.NameKey(was.Name)) {
 			o.Name = was.Name
 		}
-		o.Phone, o.Address = mergePhone(o.Phone, was.Phone), firstNonEmpty(o.Address, was.Address)
+		o.Phone, o.Address = mergePhone(o.Phone, was.Phone), cmp.Or(o.Address, was.Address)
 		o.ShareNum, o.ShareDen = was.ShareNum, was.ShareDen
 	}
 	// drop the stored shares if the owners have changed or the list gives shares

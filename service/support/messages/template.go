@@ -1,6 +1,7 @@
 package messages
 
 import (
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"errors"
@@ -156,16 +157,16 @@ func fitToType(key, text, now string) string {
 	case "short_thing":
 		return orDash(store.FitColumn(text, 5))
 	case "phrase":
-		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }), 5), "无")
+		return cmp.Or(store.Truncate(filterCharacters(text, func(r rune) bool { return unicode.Is(unicode.Han, r) }), 5), "无")
 	case "name":
 		return orDash(store.Truncate(filterCharacters(text, func(r rune) bool { return !unicode.IsDigit(r) }), 10))
 	case "character_string":
 		return orDash(store.Truncate(filterCharacters(text, func(r rune) bool { return r > ' ' && r <= '~' }), 32))
 	case "letter":
-		return orElse(store.Truncate(filterCharacters(text, func(r rune) bool { return r <= 'z' && unicode.IsLetter(r) }),
+		return cmp.Or(store.Truncate(filterCharacters(text, func(r rune) bool { return r <= 'z' && unicode.IsLetter(r) }),
 			32), "x")
 	case "number":
-		return orElse(firstNumber.FindString(text), "0")
+		return cmp.Or(firstNumber.FindString(text), "0")
 	case "time", "date":
 		if isInstant(text) {
 			return text
@@ -176,14 +177,7 @@ func fitToType(key, text, now string) string {
 	}
 }
 
-func orElse(text, usual string) string {
-	if text == "" {
-		return usual
-	}
-	return text
-}
-
-func orDash(text string) string { return orElse(text, "-") }
+func orDash(text string) string { return cmp.Or(text, "-") }
 
 func filterCharacters(text string, good func(rune) bool) string {
 	return strings.Map(func(r rune) rune {
