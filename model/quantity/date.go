@@ -27,6 +27,17 @@ func ParseDate(s string) (Date, error) {
 // DateOf returns the date of t in Shanghai time.
 func DateOf(t time.Time) Date { return Date(t.In(Shanghai).Format(time.DateOnly)) }
 
+// Earliest returns the earliest of the non-empty dates, or the empty date if there is none.
+func Earliest(days ...Date) Date {
+	var first Date
+	for _, day := range days {
+		if day != "" && (first == "" || day < first) {
+			first = day
+		}
+	}
+	return first
+}
+
 // Start returns midnight at the start of the day in Shanghai time, or the zero time for an empty date.
 func (d Date) Start() time.Time {
 	t, err := time.ParseInLocation(time.DateOnly, string(d), Shanghai)

@@ -140,17 +140,7 @@ func (f *Facts) startedOn(code string) quantity.Date {
 	for _, s := range f.Steps[f.indexOf(code):] {
 		days = append(days, s.BegunOn, s.DoneOn)
 	}
-	return earliest(days...)
-}
-
-func earliest(days ...quantity.Date) quantity.Date {
-	var first quantity.Date
-	for _, day := range days {
-		if day != "" && (first == "" || day < first) {
-			first = day
-		}
-	}
-	return first
+	return quantity.Earliest(days...)
 }
 
 // IsBeforeVote reports whether the lift plan still awaits its vote: no vote is published, and neither construction nor

@@ -134,9 +134,9 @@ func (f *Facts) FindBuiltDay() quantity.Date {
 	if f.WithdrawnOn != "" {
 		return ""
 	}
-	day := earliest(f.doneOn("construction"), f.startedOn("inspection"), f.doneOn("registration"))
+	day := quantity.Earliest(f.doneOn("construction"), f.startedOn("inspection"), f.doneOn("registration"))
 	if f.isSettled() {
-		day = earliest(day, f.Money.SettledOn)
+		day = quantity.Earliest(day, f.Money.SettledOn)
 	}
 	return day
 }
@@ -155,11 +155,11 @@ func (f *Facts) findStage() (Stage, quantity.Date) {
 	case f.isBuilding() || f.doneOn("notification") != "":
 		return Works, cmp.Or(f.startedOn("construction"), f.doneOn("notification"), f.Money.SettledOn)
 	case isCleared && f.Money.Owed == 0:
-		return Approval, earliest(max(clearedOn, f.Money.LastPaidOn), f.startedOn("assessment"))
+		return Approval, quantity.Earliest(max(clearedOn, f.Money.LastPaidOn), f.startedOn("assessment"))
 	case f.startedOn("assessment") != "":
 		return Approval, f.startedOn("assessment")
 	case isCleared || f.Agreement.InForce && f.Money.Paid > 0:
-		return Paying, earliest(clearedOn, f.Money.FirstPaidOn)
+		return Paying, quantity.Earliest(clearedOn, f.Money.FirstPaidOn)
 	case f.Agreement.InForce:
 		return Publicising, max(f.Agreement.LastSignedOn, f.Vote.SealedOn)
 	case f.Vote.State == way.Passed && f.Publicity.BeginsOn > f.Vote.SealedOn:

@@ -144,15 +144,15 @@ func (p *Progress) findStage() (Stage, quantity.Date) {
 	case p.Done[Evaluation]:
 		return StageDone, done[Evaluation]
 	case p.Done[Acceptance] || p.AcceptedOn != "" && !p.IsRejected:
-		return StageEvaluation, earliest(done[Acceptance], p.AcceptedOn)
+		return StageEvaluation, quantity.Earliest(done[Acceptance], p.AcceptedOn)
 	case p.Done[Construction] || p.DoneOn != "" || p.AcceptedOn != "":
-		return StageAcceptance, earliest(done[Construction], p.DoneOn, p.AcceptedOn)
+		return StageAcceptance, quantity.Earliest(done[Construction], p.DoneOn, p.AcceptedOn)
 	case p.Done[Design] || p.StartOn != "":
-		return StageWorks, earliest(done[Design], p.StartOn)
+		return StageWorks, quantity.Earliest(done[Design], p.StartOn)
 	case votedOn != "":
 		return StageVote, votedOn
 	case p.Project.ID != "" || plannedOn != "":
-		return StageScheme, earliest(p.Project.OpenedOn, plannedOn)
+		return StageScheme, quantity.Earliest(p.Project.OpenedOn, plannedOn)
 	case askedOn != "":
 		return StageWillingness, askedOn
 	case p.isRuledOut():
@@ -199,19 +199,19 @@ func (p *Progress) ExplainRuledOut() string {
 // findFirstDays returns when residents' willingness was first polled, when a scheme was first published, and when a
 // scheme was first put to a vote.
 func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
-	askedOn = earliest(p.Willingness.firstPublishedOn(), p.Outside.AskedOn)
-	plannedOn = earliest(p.Plan.PublishedOn, p.Outside.ShownOn)
-	votedOn = earliest(p.SchemeVotes.firstPublishedOn(), p.Outside.VotedOn)
+	askedOn = quantity.Earliest(p.Willingness.firstPublishedOn(), p.Outside.AskedOn)
+	plannedOn = quantity.Earliest(p.Plan.PublishedOn, p.Outside.ShownOn)
+	votedOn = quantity.Earliest(p.SchemeVotes.firstPublishedOn(), p.Outside.VotedOn)
 	for _, poll := range p.WishSurveys {
 		if !poll.IsShared || !p.isRuledOut() { // a community's survey also reaches estates that are not to be renewed
-			askedOn = earliest(askedOn, poll.PublishedOn)
+			askedOn = quantity.Earliest(askedOn, poll.PublishedOn)
 		}
 	}
 	for i := range p.Buildings {
 		b := &p.Buildings[i]
-		askedOn = earliest(askedOn, b.Willingness.firstPublishedOn())
-		plannedOn = earliest(plannedOn, b.Plan.PublishedOn)
-		votedOn = earliest(votedOn, b.SchemeVotes.firstPublishedOn())
+		askedOn = quantity.Earliest(askedOn, b.Willingness.firstPublishedOn())
+		plannedOn = quantity.Earliest(plannedOn, b.Plan.PublishedOn)
+		votedOn = quantity.Earliest(votedOn, b.SchemeVotes.firstPublishedOn())
 	}
 	return askedOn, plannedOn, votedOn
 }
@@ -219,7 +219,7 @@ func (p *Progress) findFirstDays() (askedOn, plannedOn, votedOn quantity.Date) {
 func (v Votes) firstPublishedOn() quantity.Date {
 	var first quantity.Date
 	for _, one := range v.All {
-		first = earliest(first, one.PublishedOn)
+		first = quantity.Earliest(first, one.PublishedOn)
 	}
 	return first
 }
@@ -241,17 +241,6 @@ func (v Votes) current() way.Vote {
 		}
 	}
 	return way.Vote{}
-}
-
-// earliest returns the earliest of the non-empty dates.
-func earliest(days ...quantity.Date) quantity.Date {
-	var first quantity.Date
-	for _, day := range days {
-		if day != "" && (first == "" || day < first) {
-			first = day
-		}
-	}
-	return first
 }
 
 // gateOf maps an estate's renewal stage to the project step that the stage belongs to. The stages of the survey step
