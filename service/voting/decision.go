@@ -23,14 +23,14 @@ const (
 // Decision is the signed result of a vote, or of one motion of an owners' assembly (业主大会). It takes account of
 // candidates who withdrew and of ties broken by drawing lots. Outcome is empty until the result is final (封存).
 type Decision struct {
-	Outcome          vote.Outcome
-	Method           vote.Method
-	Totals           vote.Totals
-	QuorumMet        bool
-	Seats, OpenSeats int
-	FollowsID        string
-	SealedAt         time.Time
-	Options          []count.Option // Ordered by rank.
+	Outcome   vote.Outcome
+	Method    vote.Method
+	Totals    vote.Totals
+	QuorumMet bool
+	Seats     int
+	FollowsID string
+	SealedAt  time.Time
+	Options   []count.Option // Ordered by rank.
 
 	signed vote.Outcome // The outcome as signed, ignoring any annulment, replacement or challenge.
 }
@@ -73,7 +73,6 @@ func decideBy(key *evidence.Key, m *model.Motion, read func() (*signedResult, er
 	d.signed = t.Result.Outcome
 	d.Outcome = m.Verdict(d.signed)
 	d.Totals = t.Totals
-	d.OpenSeats = t.OpenSeats
 	d.Options = t.Options
 	d.SealedAt, d.QuorumMet = r.Motion.SealedAt, t.Result.QuorumMet
 	for i := range d.Options {

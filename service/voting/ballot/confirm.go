@@ -137,7 +137,6 @@ func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.
 type WaitingPaper struct {
 	model.Ballot
 	Building, Unit string
-	OwnersMasked   string
 	Properties     []model.RollProperty
 	Scans          []string
 	Answers        opinion.Answers // The answers to the motion's questionnaire.
@@ -190,7 +189,7 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f Pend
 		}
 		out = append(out, WaitingPaper{
 			Ballot: *b, Scans: scans, LacksReceipt: ledger.Unlogged().Version == v.Unconfirmed, Building: v.Building,
-			Unit: v.Unit, OwnersMasked: v.OwnersMasked, Properties: properties[v.ID], Answers: answers,
+			Unit: v.Unit, Properties: properties[v.ID], Answers: answers,
 			LacksCheck: waitsOf(b, ledger).CheckMissing,
 		})
 	}
