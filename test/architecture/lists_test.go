@@ -4,6 +4,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/getkin/kin-openapi/openapi3"
@@ -11,7 +12,7 @@ import (
 
 const listsIntroduction = `# Lists without pages
 
-These GET requests answer with items, but take neither ` + "`page` nor `page_size`" + `. Do not ask them for a second page: it would repeat the first. Each returns its whole list, unless it is described as the latest or the most similar.
+These GET requests answer with items, but take neither ` + "`page` nor `page_size`" + `. Do not ask them for a second page: it would repeat the first. Each returns its whole list, unless the API description calls it the latest or the most similar. Paths are below ` + "`/api/v1`" + `.
 
 `
 
@@ -28,7 +29,7 @@ func TestTheManualNamesTheListsWithoutPages(t *testing.T) {
 		}
 		body := get.Responses.Status(200).Value.Content["application/json"]
 		if body != nil && body.Schema != nil && body.Schema.Value.Properties["items"] != nil && body.Schema.Value.Properties["total"] != nil {
-			want += "- `" + path + "`: " + get.Description + "\n"
+			want += "- `" + strings.TrimPrefix(path, "/api/v1") + "`\n"
 		}
 	}
 	const page = "../../docs/integrate/lists.md"
