@@ -1,3 +1,6 @@
 package server
 
-var CheckHooks = (*Server).checkHooks
+var (
+	CheckHooks = checkHooks
+	FindHooks  = findHooks
+)

@@ -2,51 +2,92 @@ package server
 
 import (
 	"fmt"
+	"reflect"
 	"slices"
 	"strings"
+
+	"gongdi/model"
+	"gongdi/service/complaints"
+	"gongdi/service/doorcode"
+	"gongdi/service/events"
+	"gongdi/service/funds"
+	"gongdi/service/funds/collection"
+	"gongdi/service/lifts"
+	"gongdi/service/notices"
+	"gongdi/service/registry"
+	"gongdi/service/schemes"
+	"gongdi/service/support/calendar"
+	"gongdi/service/support/endings"
+	"gongdi/service/support/identity"
+	"gongdi/service/support/sms"
+	"gongdi/service/surveys"
+	"gongdi/service/voting"
+	"gongdi/service/voting/assembly"
+	"gongdi/service/voting/ballot"
+	"gongdi/service/voting/motion"
+	"gongdi/service/voting/roll"
 )
 
-// checkHooks returns an error that names the required hooks that are not set. A hook is a field, usually a function, by
-// which a service calls another service that it cannot import. Services call most hooks without checking them for nil.
-func (s *Server) checkHooks() error {
+// setHooks sets every hook, by which a service calls another that it cannot import. All services must exist by then.
+func (s *Services) setHooks() {
+	s.Calendar.Hooks = calendar.Hooks{Changed: []calendar.Recompute{s.Notices.Recompute, s.Complaints.Recompute}}
+	s.Codes.Hooks = doorcode.Hooks{Telephone: s.Identity.TelephoneOf}
+	s.Collections.Hooks = collection.Hooks{ReadConsent: s.Projects.ReadSchemeConsent}
+	s.Complaints.Hooks = complaints.Hooks{DangerReported: s.Surveys.FollowReport}
+	s.Endings.Hooks = endings.Hooks{
+		Events: (&events.Services{
+			Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
+			Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
+			Outside: s.Outside, Waiting: s.Waiting,
+		}).List(),
+		OtherThan:   identity.CheckDifferentPerson,
+		AfterCommit: s.Voting.Tallies.Clear,
+	}
+	s.Funds.Hooks = funds.Hooks{ListDoubtedActs: s.Doubts.ListDoubtedActs}
+	s.Lifts.Hooks = lifts.Hooks{Pledges: s.Funds, TextOwners: s.Texting.QueueForLiftPaper}
+	s.Notices.Hooks = notices.Hooks{ListConcerns: lifts.ListConcernsOf, NewAuthorFilter: complaints.NewAuthorFilter}
+	s.Registry.Hooks = registry.Hooks{
+		Voted:          roll.HasHomeSince,
+		OwnerBound:     s.Funds.NotifyNewOwner,
+		RequestChanged: s.Waiting.FollowRequest,
+		NumbersChanged: s.Bindings.MatchAgain,
+	}
+	s.SMS.Hooks = sms.Hooks{ReadConfig: s.Texting.ReadConfig, Check: s.Texting.CheckBeforeSending}
+	s.Surveys.Hooks = surveys.Hooks{
+		AcceptedChanged: s.Waiting.FollowEntry,
+		ReadWaiting:     s.Waiting.ReadForms,
+		FindReports:     s.Complaints.FindReports,
+	}
+	s.Voting.Hooks = voting.Hooks{
+		Links: map[model.RefType]voting.LinkOption{
+			model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,
+		},
+		Unlinks: []voting.Unlink{schemes.Unlink, lifts.Unlink},
+		OutcomeHooks: []voting.OutcomeHook{
+			s.Lifts.FollowOutcome, s.Collections.FollowOutcome, s.Doubts.FollowCancellation,
+		},
+		CaveatHooks:      []voting.CaveatHook{s.Lifts.FollowChallenge, s.Collections.FollowCaveat},
+		DoorListCode:     s.Codes.DoorListCodeImage,
+		SummarizeDoubts:  s.Doubts.Summarize,
+		ListDoubtMatters: s.Doubts.ListMatters,
+	}
+	s.Voting.Base.Hooks = motion.Hooks{
+		Code:       s.Codes.MotionCodeImage,
+		TextOwners: s.Texting.QueueForBallot,
+		Versions: map[model.RefType]motion.FindVersion{
+			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
+		},
+		Lifts: lifts.FindVoted,
+	}
+	s.Voting.Assembly.Hooks = assembly.Hooks{Committees: s.Committees}
+	s.Voting.Ballots.Hooks = ballot.Hooks{AcceptedChanged: s.Waiting.FollowEntry}
+}
+
+// checkHooks returns an error that names the hooks that are nil. Services call their hooks without checking.
+func checkHooks(s *Services) error {
 	var missing []string
-	for name, isWired := range map[string]bool{
-		"Calendar.Changed":           len(s.Calendar.Changed) > 0,
-		"Codes.Telephone":            s.Codes.Telephone != nil,
-		"Collections.ReadConsent":    s.Collections.ReadConsent != nil,
-		"Complaints.DangerReported":  s.Complaints.DangerReported != nil,
-		"Endings.AfterCommit":        s.Endings.AfterCommit != nil,
-		"Endings.Events":             len(s.Endings.Events) > 0,
-		"Endings.OtherThan":          s.Endings.OtherThan != nil,
-		"Funds.ListDoubtedActs":      s.Funds.ListDoubtedActs != nil,
-		"Lifts.Pledges":              s.Lifts.Pledges != nil,
-		"Lifts.TextOwners":           s.Lifts.TextOwners != nil,
-		"Notices.ListConcerns":       s.Notices.ListConcerns != nil,
-		"Notices.NewAuthorFilter":    s.Notices.NewAuthorFilter != nil,
-		"Registry.NumbersChanged":    s.Registry.NumbersChanged != nil,
-		"Registry.OwnerBound":        s.Registry.OwnerBound != nil,
-		"Registry.RequestChanged":    s.Registry.RequestChanged != nil,
-		"Registry.Voted":             s.Registry.Voted != nil,
-		"SMS.Check":                  s.SMS.Check != nil,
-		"SMS.ReadConfig":             s.SMS.ReadConfig != nil,
-		"Surveys.AcceptedChanged":    s.Surveys.AcceptedChanged != nil,
-		"Surveys.FindReports":        s.Surveys.FindReports != nil,
-		"Surveys.ReadWaiting":        s.Surveys.ReadWaiting != nil,
-		"Voting.Assembly.Committees": s.Voting.Assembly.Committees != nil,
-		"Ballots.AcceptedChanged":    s.Voting.Ballots.AcceptedChanged != nil,
-		"Voting.CaveatHooks":         len(s.Voting.CaveatHooks) > 0,
-		"Voting.Code":                s.Voting.Code != nil || s.Codes.OnPaper,
-		"Voting.DoorListCode":        s.Voting.DoorListCode != nil || s.Codes.OnPaper,
-		"Voting.Lifts":               s.Voting.Lifts != nil,
-		"Voting.Links":               len(s.Voting.Links) > 0,
-		"Voting.ListDoubtMatters":    s.Voting.ListDoubtMatters != nil,
-		"Voting.OutcomeHooks":        len(s.Voting.OutcomeHooks) > 0,
-		"Voting.SummarizeDoubts":     s.Voting.SummarizeDoubts != nil,
-		"Voting.TextOwners":          s.Voting.TextOwners != nil,
-		"Voting.Unlinks":             len(s.Voting.Unlinks) > 0,
-		"Voting.Versions":            len(s.Voting.Versions) > 0,
-	} {
-		if !isWired {
+	for name, hook := range findHooks(s) {
+		if hook.IsZero() {
 			missing = append(missing, name)
 		}
 	}
@@ -54,5 +95,33 @@ func (s *Server) checkHooks() error {
 		return nil
 	}
 	slices.Sort(missing)
-	return fmt.Errorf("hooks are not wired: %s", strings.Join(missing, ", "))
+	return fmt.Errorf("hooks are not set: %s", strings.Join(missing, ", "))
+}
+
+// findHooks returns the fields of the Hooks of the services, and of the services that those point to. A key reads like
+// "lifts.Hooks.Pledges".
+func findHooks(s *Services) map[string]reflect.Value {
+	hooks := map[string]reflect.Value{}
+	seen := map[any]bool{}
+	var visit func(service reflect.Value)
+	visit = func(service reflect.Value) {
+		for field, value := range service.Fields() {
+			if field.Name == "Hooks" {
+				for hook, set := range value.Fields() {
+					hooks[field.Type.String()+"."+hook.Name] = set
+				}
+			} else if field.IsExported() && isService(value) && !seen[value.Interface()] {
+				seen[value.Interface()] = true
+				visit(value.Elem())
+			}
+		}
+	}
+	visit(reflect.ValueOf(s).Elem())
+	return hooks
+}
+
+// isService reports whether v points to a struct of a package below service.
+func isService(v reflect.Value) bool {
+	pointsToStruct := v.Kind() == reflect.Pointer && v.Elem().Kind() == reflect.Struct
+	return pointsToStruct && strings.HasPrefix(v.Elem().Type().PkgPath(), "gongdi/service/")
 }

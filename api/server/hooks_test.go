@@ -2,15 +2,35 @@ package server_test
 
 import (
 	"reflect"
-	"strings"
 	"testing"
 
 	"gongdi/api/apitest"
 	"gongdi/api/server"
 )
 
-// isHook reports whether a service's field holds functions other than the clock.
-func isHook(field reflect.StructField) bool {
+func TestEachNilHookIsRefusedByName(t *testing.T) {
+	t.Parallel()
+	services := &apitest.SQLite(t).Server.Services
+	hooks := server.FindHooks(services)
+	// The hooks of a service, of one that it embeds, and of one that only it points to.
+	for _, name := range []string{"lifts.Hooks.Pledges", "motion.Hooks.Code", "assembly.Hooks.Committees"} {
+		if !hooks[name].IsValid() {
+			t.Errorf("%s is not found", name)
+		}
+	}
+	for name, hook := range hooks {
+		set := reflect.ValueOf(hook.Interface())
+		hook.SetZero()
+		if err := server.CheckHooks(services); err == nil || err.Error() != "hooks are not set: "+name {
+			t.Errorf("without %s, checkHooks returns %v", name, err)
+		}
+		hook.Set(set)
+	}
+	apitest.Check(t, server.CheckHooks(services))
+}
+
+// isCallback reports whether a field holds functions other than the clock.
+func isCallback(field reflect.StructField) bool {
 	kind := field.Type.Kind()
 	if kind == reflect.Slice || kind == reflect.Map {
 		kind = field.Type.Elem().Kind()
@@ -18,31 +38,13 @@ func isHook(field reflect.StructField) bool {
 	return kind == reflect.Func && field.IsExported() && field.Name != "Clock" && field.Name != "Now"
 }
 
-func TestEachUnwiredHookIsRefusedByName(t *testing.T) {
+func TestNoServiceHasAHookOutsideItsHooks(t *testing.T) {
 	t.Parallel()
-	s := apitest.SQLite(t).Server
-	wantRefusal := func(service any, name string) {
-		hook := reflect.ValueOf(service).Elem().FieldByName(name)
-		defer hook.Set(reflect.ValueOf(hook.Interface()))
-		hook.SetZero()
-		if err := server.CheckHooks(s); err == nil || !strings.Contains(err.Error(), "."+name) {
-			t.Errorf("without %s of %T, checkHooks returns %v", name, service, err)
-		}
-	}
-	wantRefusal(s.Endings, "Events")
-	wantRefusal(s.Lifts, "Pledges")
-	wantRefusal(s.Voting.Assembly, "Committees")
-	services := reflect.ValueOf(s.Services)
-	for i := range services.NumField() {
-		service := services.Field(i).Interface()
-		if service == s.System { // its functions come later, from a process that has them
-			continue
-		}
-		for _, field := range reflect.VisibleFields(reflect.TypeOf(service).Elem()) {
-			if isHook(field) {
-				wantRefusal(service, field.Name)
+	for service := range reflect.TypeFor[server.Services]().Fields() {
+		for field := range service.Type.Elem().Fields() {
+			if isCallback(field) {
+				t.Errorf("%s.%s belongs in Hooks, where the start checks it", service.Name, field.Name)
 			}
 		}
 	}
-	apitest.Check(t, server.CheckHooks(s))
 }

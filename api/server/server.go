@@ -64,7 +64,6 @@ import (
 	"gongdi/service/system/practice"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
-	"gongdi/service/voting/roll"
 	"gongdi/service/voting/texting"
 	"gongdi/service/waiting"
 )
@@ -124,8 +123,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if s.Messages, err = newMessageService(o); err != nil {
 		return nil, err
 	}
-	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
-		OtherThan: identity.CheckDifferentPerson}
+	s.Endings = &endings.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.Corrections = &corrections.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now}
 	s.SMS = &sms.Service{DB: o.DB, Vault: o.Vault, Clock: o.Now, Client: o.SMS, AnyHour: o.Settings.SMSAnyHour,
 		IsMuted: s.isRehearsal}
@@ -142,8 +140,8 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	s.addRenewal(o, key)
 	s.addDoubts(o)
 	s.addReporting(o)
-	s.addEvents()
-	if err := s.checkHooks(); err != nil {
+	s.setHooks()
+	if err := checkHooks(&s.Services); err != nil {
 		return nil, err
 	}
 	if err := s.DataUpgrades().RunAtStart(ctx); err != nil {
@@ -203,12 +201,10 @@ func (s *Server) addRegistry(o Options) {
 	s.Registry = &registry.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Files: s.Files, Clock: o.Now,
 		BuiltUntil:  o.Settings.BuiltUntil,
-		Voted:       roll.HasHomeSince,
 		Corrections: s.Corrections,
 		Endings:     s.Endings,
 	}
 	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
-	s.Registry.NumbersChanged = s.Bindings.MatchAgain
 	s.Representations = &representation.Service{Service: s.Bindings}
 }
 
@@ -221,34 +217,23 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 		Terms: motion.Terms{NoticeDays: o.Settings.NoticeDays, CountingDays: o.Settings.CountingDays,
 			VersionsADay: o.Settings.VersionsADay,
 			Principals:   o.Settings.Principals},
-		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings, Lifts: lifts.FindVoted,
-		Versions: map[model.RefType]motion.FindVersion{
-			model.RefScheme: schemes.FindForOption, model.RefLiftPlan: lifts.FindForOption,
-		},
+		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings,
 	})
 	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, Voting: s.Voting,
 		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys,
 		ConfirmsNumbers: o.Settings.MiniProgramReleased()}
-	s.Registry.RequestChanged = s.Waiting.FollowRequest
-	s.Voting.Ballots.AcceptedChanged = s.Waiting.FollowEntry
-	s.Surveys.AcceptedChanged = s.Waiting.FollowEntry
-	s.Surveys.ReadWaiting = s.Waiting.ReadForms
-	s.Endings.AfterCommit = s.Voting.Tallies.Clear
 	s.Practice = &practice.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now,
 		Imports: s.Imports, Bindings: s.Bindings, Voting: s.Voting}
 	s.Texting = texting.New(s.Voting.Base, s.SMS)
 	s.Codes = &doorcode.Service{DB: o.DB, Public: o.Settings.PublicURL, Platform: o.Platform, Now: o.Now,
-		Telephone: s.Identity.TelephoneOf, Account: o.Settings.Wechat.AppID}
+		Account: o.Settings.Wechat.AppID}
 	s.Codes.InBrowser = !o.Settings.MiniProgramReleased() && o.Settings.Web.AppID != "" && o.Settings.PublicURL != ""
 	s.Codes.OnPaper = !o.Settings.MiniProgramReleased() && !s.Codes.InBrowser
 	if o.Settings.Wechat.BaseURL != "" {
 		s.Codes.Account += "@standin" // The fake server's QR codes do not work in WeChat.
 	}
 	s.Surveys.Codes = s.Codes
-	if !s.Codes.OnPaper {
-		s.Voting.Code = s.Codes.MotionCodeImage
-		s.Voting.DoorListCode = s.Codes.DoorListCodeImage
-	}
+	s.Voting.ByPhone = !s.Codes.OnPaper
 }
 
 // addNotices creates the services for notices and content moderation (内容审核).
@@ -260,8 +245,7 @@ func (s *Server) addNotices(o Options) error {
 	s.PushReceiver = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
-		AnswerDays: o.Settings.ObjectionDays, ListConcerns: lifts.ListConcernsOf,
-		NewAuthorFilter: complaints.NewAuthorFilter}
+		AnswerDays: o.Settings.ObjectionDays}
 	s.Voting.Notices = s.Notices
 	for _, kind := range o.Settings.NoticeReview {
 		known, there := model.NoticeKinds[kind]
@@ -277,10 +261,7 @@ func (s *Server) addNotices(o Options) error {
 func (s *Server) addCases(o Options) {
 	s.Complaints = &complaints.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Files: s.Files, Clock: o.Now,
 		Robot: newRobot(o.Settings)}
-	s.Complaints.DangerReported = s.Surveys.FollowReport
-	s.Surveys.FindReports = s.Complaints.FindReports
-	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit, Changed: []calendar.Recompute{s.Notices.Recompute,
-		s.Complaints.Recompute}}
+	s.Calendar = &calendar.Service{DB: o.DB, Audit: s.Audit}
 }
 
 // addRenewal creates the services for an estate's renewal, such as those for lifts, funds, projects and schemes.
@@ -290,28 +271,17 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages,
 		Safety: s.Safety, Clock: o.Now}
-	s.Lifts.Pledges = s.Funds
-	s.Registry.OwnerBound = s.Funds.NotifyNewOwner
-	s.Lifts.TextOwners = s.Texting.QueueForLiftPaper
 	s.Bank = &bank.Service{Service: s.Funds}
 	s.Settlements = &settlement.Service{Service: s.Funds}
 	s.Collections = &collection.Service{Service: s.Funds}
 	s.Committees = &committees.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
 		Corrections: s.Corrections}
-	s.Voting.Assembly.Committees = s.Committees
 	s.Projects = &projects.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
 		StrongCases: o.Settings.StrongCases, Key: key, Corrections: s.Corrections,
 	}
-	s.Collections.ReadConsent = s.Projects.ReadSchemeConsent
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}
-	s.Voting.Unlinks = []voting.Unlink{schemes.Unlink, lifts.Unlink}
-	s.Voting.OutcomeHooks = []voting.OutcomeHook{s.Lifts.FollowOutcome, s.Collections.FollowOutcome}
-	s.Voting.CaveatHooks = []voting.CaveatHook{s.Lifts.FollowChallenge, s.Collections.FollowCaveat}
-	s.Voting.Links = map[model.RefType]voting.LinkOption{
-		model.RefScheme: s.Schemes.LinkOption, model.RefLiftPlan: s.Lifts.LinkOption,
-	}
 }
 
 // addReporting creates the services that draw on data from many other services: assessment (考核), reporting, exports,
@@ -337,20 +307,6 @@ func (s *Server) addReporting(o Options) {
 func (s *Server) addDoubts(o Options) {
 	s.Doubts = &doubts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Registry: s.Registry,
 		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
-	s.Funds.ListDoubtedActs = s.Doubts.ListDoubtedActs
-	s.Voting.SummarizeDoubts = s.Doubts.Summarize
-	s.Voting.ListDoubtMatters = s.Doubts.ListMatters
-	s.Voting.OutcomeHooks = append(s.Voting.OutcomeHooks, s.Doubts.FollowCancellation)
-}
-
-// addEvents registers the kinds of change record (变更登记), such as a sale or a death. It must run after the services that
-// such a change affects have been created.
-func (s *Server) addEvents() {
-	s.Endings.Events = (&events.Services{
-		Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
-		Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
-		Outside: s.Outside, Waiting: s.Waiting,
-	}).List()
 }
 
 // newMessageService creates the message service from the settings: the WeChat notification templates and the quiet

@@ -36,6 +36,11 @@ type Service struct {
 	Files *files.Service
 	Robot robot.Robot // group chat robot; its webhook is empty if none is configured
 	store.Clock
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// DangerReported is a hook that FileCase runs when a resident has filed a case that reports or suggests a danger
 	// (险情).
 	DangerReported func(tx *gorm.DB, residentID, estateID string) error

@@ -40,9 +40,14 @@ type Service struct {
 	OnPaper bool
 	// InBrowser means that there is a WeChat official account (公众号) but no mini-program, so plain QR codes are used.
 	InBrowser bool
+	Hooks
+	Now func() time.Time
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// Telephone returns the number that residents of an area can call, or "" if none is set.
 	Telephone func(ctx context.Context, areaCode string) (string, error)
-	Now       func() time.Time
 }
 
 // target is the object that a QR code opens, such as a motion or notice. A code's scene value (场景值) normally contains

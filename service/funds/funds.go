@@ -32,6 +32,11 @@ type Service struct {
 	Messages *messages.Service
 	Safety   *safety.Service
 	store.Clock
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// ListDoubtedActs returns the latest act, such as a signature or pledge, of each open dispute in an estate over
 	// whether the owner really made it (待核实).
 	ListDoubtedActs func(tx *gorm.DB, estateID string) ([]*model.Act, error)

@@ -35,7 +35,8 @@ func TestTheLedgerAgreesWithItsVouchers(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		s.Lifts = &lifts.Service{DB: db, Vault: s.Vault, Audit: s.Audit, Key: key, Clock: time.Now, Pledges: s}
+		s.Lifts = &lifts.Service{DB: db, Vault: s.Vault, Audit: s.Audit, Key: key, Clock: time.Now}
+		s.Lifts.Pledges = s
 		s.ListDoubtedActs = func(*gorm.DB, string) ([]*model.Act, error) { return nil, nil } // these histories raise none
 		rapid.Check(t, func(r *rapid.T) {
 			h := history{T: r, s: s, t: t, promises: map[string]promise{}, signed: map[string]bool{}}

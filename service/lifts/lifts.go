@@ -33,12 +33,17 @@ type Service struct {
 	// ObjectionsPass lets a lift project proceed despite unresolved written objections. If it is false, objections block
 	// the project until they are resolved.
 	ObjectionsPass bool
-	Pledges        Pledges
+	Hooks
+
+	opened voting.OpenedResults
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
+	Pledges Pledges
 	// TextOwners queues an SMS to say that staff have entered a home's paper signature on a lift plan. It goes to the
 	// owners who have not linked an account to the home (绑定). It does nothing if SMS is disabled.
 	TextOwners func(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error
-
-	opened voting.OpenedResults
 }
 
 // Pledges is the interface through which lifts keeps the homes' pledges (认缴) and settlements in step with their

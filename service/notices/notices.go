@@ -29,6 +29,11 @@ type Service struct {
 	Reviewed []model.NoticeKind
 	// AnswerDays is the number of working days within which an objection must be answered. Zero means 5.
 	AnswerDays int
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// ListConcerns returns the owners' informal objections (有意见) to the lift that a notice publicises.
 	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
 	// NewAuthorFilter returns a function that removes from a text what identifies the resident who wrote ownText.

@@ -99,14 +99,16 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	o.must(db.UseVault(v))
 	log := &audit.Log{DB: db, Vault: v, Now: now}
 	people := &identity.Service{DB: db, Vault: v, Audit: log, Platform: &phones{used: map[string]bool{}}, Clock: now}
-	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now, Voted: roll.HasHomeSince,
+	o.Service = &registry.Service{DB: db, Vault: v, Audit: log, Identity: people, Clock: now,
 		Corrections: &corrections.Service{Vault: v, Clock: now}}
-	o.Endings = &endings.Service{DB: db, Vault: v, Audit: log, Clock: now, Events: []endings.Event{{
+	o.Endings = &endings.Service{DB: db, Vault: v, Audit: log, Clock: now}
+	o.Endings.Events = []endings.Event{{
 		Kind: registry.KindSale, Causes: map[string]string{registry.CauseCorrection: "更正", registry.CauseImport: "导入名册"},
 		Prepare: o.PrepareSale, PrepareRevert: registry.WithDeparture(o.PrepareSaleRevert),
 		Consequences: []endings.Consequence{o.ReplaceOwners(), o.EndBindings()}, // the registry's part of a sale
-	}}}
+	}}
 	o.Endings.AfterCommit = func() {} // this office caches no tallies
+	o.Voted = roll.HasHomeSince
 	o.OwnerBound = (&funds.Service{DB: db, Vault: v, Clock: now}).NotifyNewOwner
 	o.RequestChanged = (&waiting.Service{DB: db, Vault: v, Clock: now}).FollowRequest
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}

@@ -31,6 +31,14 @@ type Service struct {
 	Endings  *endings.Service
 	store.Clock
 	Corrections *corrections.Service
+	Hooks
+	// BuiltUntil is the server's setting for the latest year of completion that makes an estate eligible for renewal. A
+	// year in the county's profile takes precedence. If both are zero, a default applies.
+	BuiltUntil int
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// Voted reports whether any of the homes is on the voter roll of a vote published at or after the given time.
 	Voted func(tx *gorm.DB, properties []string, since time.Time) (bool, error)
 	// OwnerBound is a hook that runs in the transaction that verifies an owner's binding. It does not run when an
@@ -44,9 +52,6 @@ type Service struct {
 	// numbers to check (see ListChangedNumbers). It approves the pending requests to link an account to a home (绑定)
 	// that one of these numbers now confirms and that need no clerk. It returns the ids of those homes.
 	NumbersChanged func(ctx context.Context, tx *gorm.DB, caller model.Caller, phones []string) ([]string, error)
-	// BuiltUntil is the server's setting for the latest year of completion that makes an estate eligible for renewal. A
-	// year in the county's profile takes precedence. If both are zero, a default applies.
-	BuiltUntil int
 }
 
 // The vault field names under which personal data is encrypted and indexed by HMAC.

@@ -28,6 +28,11 @@ type Service struct {
 	Audit *audit.Log
 	Codes *doorcode.Service
 	store.Clock
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// AcceptedChanged is a hook that tells an unverified resident whether their survey response counts. It is called
 	// when staff retract, replace or restore a response that a clerk had accepted (核对计入).
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error

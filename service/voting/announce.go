@@ -212,7 +212,7 @@ func (s *Service) publishedResult(ctx context.Context, db *gorm.DB, m *model.Mot
 	}
 	var errPhone, errCode error
 	r.Telephone, errPhone = identity.Telephone(db, m.AreaCode)
-	if s.Code != nil {
+	if s.ByPhone {
 		r.Code, errCode = s.Code(ctx, m)
 	}
 	history, errEvents := motion.ReadHistory(db, m.ID)

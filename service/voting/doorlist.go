@@ -135,7 +135,7 @@ func (s *Service) addDoors(ctx context.Context, m *model.Motion, list []sealedDo
 		r.Doors = append(r.Doors, document.ListedDoor{Building: door.Building, Unit: door.Unit, Floor: door.Floor,
 			Room: cmp.Or(room, door.Label), TookPart: document.Participation(door.TookPart)})
 	}
-	if len(list) > 0 && s.DoorListCode != nil {
+	if len(list) > 0 && s.ByPhone {
 		r.DoorsCode, err = s.DoorListCode(ctx, m)
 	}
 	return err

@@ -224,7 +224,7 @@ func TestTheOfficesScreensAreFilledByFewCalls(t *testing.T) {
 func TestBeforeThereIsAMiniProgramPapersNameATelephone(t *testing.T) {
 	t.Parallel()
 	s := open(t, apitest.SQLite(t))
-	s.Codes.OnPaper, s.Voting.Code = true, nil
+	s.Codes.OnPaper, s.Voting.ByPhone = true, false
 	motion := s.put("临江花园", nil)
 	for _, path := range []string{"/codes/motion/" + motion + "/card.pdf", "/codes/estate/" + s.estates["临江花园"] +
 		"/card.pdf", "/motions/" + motion + "/poster.pdf"} {

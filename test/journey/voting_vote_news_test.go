@@ -161,7 +161,7 @@ func TestVoteNewsOnPaperIsACodeOnlyWhereItOpens(t *testing.T) {
 		apitest.Check(v.T, v.Wechat.Fail(standin.Fault{Path: "/wxa/getwxacodeunlimit", Errcode: 41030, Times: 2}))
 		want("WeChat fails", false, true)
 		want("WeChat answers", true, false)
-		v.Voting.Code = nil
+		v.Voting.ByPhone = false
 		want("paper only", false, false)
 	})
 }

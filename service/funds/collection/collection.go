@@ -25,9 +25,14 @@ import (
 // Service manages collections (筹资).
 type Service struct {
 	*funds.Service
-	ReadConsent SchemeConsentReader
+	Hooks
 
 	sums dues.Sums
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
+	ReadConsent SchemeConsentReader
 }
 
 // Errors for changes to collections.

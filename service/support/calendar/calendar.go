@@ -26,6 +26,11 @@ import (
 type Service struct {
 	DB    *store.DB
 	Audit *audit.Log
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// Changed lists the functions that recompute estimated deadlines. They run in the transaction that changes the
 	// calendar.
 	Changed []Recompute

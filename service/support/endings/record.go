@@ -34,6 +34,11 @@ type Service struct {
 	Vault *vault.Vault
 	Audit *audit.Log
 	store.Clock
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	Events []Event
 	// OtherThan enforces that two different people act. It returns the error refusal if the caller is the same person as
 	// the holder of the account staffID.

@@ -24,6 +24,11 @@ type Service struct {
 	IsMuted bool
 	// AnyHour allows sending at night, for tests against a simulated provider.
 	AnyHour bool
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// ReadConfig returns the current settings, and whether SMS is switched on.
 	ReadConfig func(db *gorm.DB) (_ Config, on bool, _ error)
 	// Check decides, before the due messages of an SMS batch are sent, which of them to skip, or that the whole batch

@@ -24,6 +24,11 @@ const mostToChooseFrom = 6
 // Service checks options and candidates against an estate's records.
 type Service struct {
 	*motion.Base
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	Committees Committees
 }
 

@@ -30,11 +30,16 @@ import (
 type Service struct {
 	*motion.Base
 	Authority *authority.Service
+	Hooks
+	casts *store.BatchWriter[castRequest, savedCast]
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
 	// AcceptedChanged is a hook for ballots that a clerk created by accepting an unverified resident's phone answer
 	// (核对计入). It is called when such a ballot stops counting or counts again, for example after staff retract or replace
 	// it. It is not called when a phone ballot replaces it.
 	AcceptedChanged func(tx *gorm.DB, ballotID string, counts bool) error
-	casts           *store.BatchWriter[castRequest, savedCast]
 }
 
 // New returns a Service. It uses the given authority service to decide which accounts may vote for a voter.

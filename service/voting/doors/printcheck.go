@@ -57,7 +57,7 @@ func (s *Service) CheckPrinting(ctx context.Context, m *model.Motion, p Printing
 	if err != nil {
 		return PrintCheck{}, err
 	}
-	if s.Code != nil && len(papers.PhoneCode) == 0 {
+	if s.ByPhone && len(papers.PhoneCode) == 0 {
 		warnings = append(warnings, motion.Remark{Code: "phone_code_missing",
 			Message: "微信暂时未能生成小程序码。现在打印的仍然有效，但不能扫码参加；可以稍后再打印"})
 	}

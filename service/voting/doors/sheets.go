@@ -229,7 +229,7 @@ func (v *sheetVoter) toPrinted(code string, names map[string][]string, notes map
 // papersOf returns the content that all paper ballots of the motions have in common.
 func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Papers, error) {
 	first := motions[0].Masked()
-	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.Code != nil,
+	out := document.Papers{Convener: first.Convener, BallotBox: first.BallotBox, ByPhone: s.ByPhone,
 		Privacy: privacyLine}
 	var err error
 	if out.Estate, err = registry.EstateNameAt(tx, first.EstateID, first.PublishedAt); err != nil {

@@ -38,24 +38,29 @@ type Base struct {
 	Files   *files.Service   // Duplicates the attachments of a copied motion.
 	Notices *notices.Service // Publishes the notice of undelivered ballots (未送达公告).
 	Surveys *surveys.Service // Manages the questionnaires attached to motions.
-	// Code returns the QR code image that opens a motion on the phone. It is nil if residents have neither the
-	// mini-program nor its browser version, in which case they vote only on paper.
-	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
-	// TextOwners queues an SMS to say that staff have entered a paper ballot for a voter. Only owners who have not
-	// linked an account to the home (绑定) get it, and a number gets at most one per vote. It does nothing if this kind
-	// of SMS is disabled.
-	TextOwners func(tx *gorm.DB, motionID, voterID string) error
-
-	// Versions holds the lookup functions for the objects that a ballot option can stand for, such as a renewal scheme or
-	// a lift plan. Each function comes from the service that manages that type of object.
-	Versions map[model.RefType]FindVersion
-	Lifts    FindLifts
+	// ByPhone means that residents have the mini-program or its browser version. Otherwise they vote only on paper.
+	ByPhone bool
+	Hooks
 
 	Tallies cache.Cache[string, *count.Tally]
 	// questionnaires caches the questionnaire (or nil) of each published motion, by motion id. Every ballot needs it,
 	// and its questions are frozen at publication. Its cached stage and dates may be out of date.
 	questionnaires sync.Map
 	forms          sync.Map // Caches the ballot questions of published motions; see FormOf.
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
+	// Code returns the QR code image that opens a motion on the phone. Call it only if Base.ByPhone is set.
+	Code func(ctx context.Context, m *model.Motion) ([]byte, error)
+	// TextOwners queues an SMS to say that staff have entered a paper ballot for a voter. Only owners who have not
+	// linked an account to the home (绑定) get it, and a number gets at most one per vote. It does nothing if this kind
+	// of SMS is disabled.
+	TextOwners func(tx *gorm.DB, motionID, voterID string) error
+	// Versions holds the lookup functions for the objects that a ballot option can stand for, such as a renewal scheme or
+	// a lift plan. Each function comes from the service that manages that type of object.
+	Versions map[model.RefType]FindVersion
+	Lifts    FindLifts
 }
 
 // Terms are the configurable local rules of voting procedure.

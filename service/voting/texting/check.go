@@ -18,9 +18,9 @@ import (
 // the id of a home.
 type smsVoter struct{ RunID, MessageID, VoterID string }
 
-// checkBeforeSending checks an SMS batch against the current vote and settings, because hours or days may have passed
+// CheckBeforeSending checks an SMS batch against the current vote and settings, because hours or days may have passed
 // since it was confirmed. It returns whether to cancel the batch, wait, or skip some messages.
-func (s *Service) checkBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
+func (s *Service) CheckBeforeSending(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {
 	if Kind(run.Kind) == Entered {
 		return s.checkEntered(tx, run, due)
 	}

@@ -20,7 +20,7 @@ import (
 // the vote.
 //
 // Nobody can vote while the motion's database row is locked. To keep that time short, Confirm works out the recipients
-// first and locks the row last. A recipient who votes in the meantime is skipped later, by checkBeforeSending.
+// first and locks the row last. A recipient who votes in the meantime is skipped later, by CheckBeforeSending.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, motionID string, d Draft,
 	digest string) (string, error) {
 	p, planErr := s.remakePlan(s.DB.Read(ctx), motionID, d, digest)

@@ -25,7 +25,8 @@ import (
 // vote's result (封存) does not shorten it.
 const enteredLife = 30 * 24 * time.Hour
 
-func (s *Service) queueForBallot(tx *gorm.DB, motionID, voterID string) error {
+// QueueForBallot queues an SMS to say that staff have entered a paper ballot for a voter.
+func (s *Service) QueueForBallot(tx *gorm.DB, motionID, voterID string) error {
 	c, err := s.readSettings(tx)
 	if err != nil || !c.sendsEntered() {
 		return err
@@ -148,7 +149,7 @@ func (s *Service) readContacts(tx *gorm.DB, run *sms.Run, ids []string) (contact
 	return contacts, err
 }
 
-// checkEntered is the part of checkBeforeSending for automatic SMS, which tell owners that staff entered their paper
+// checkEntered is the part of CheckBeforeSending for automatic SMS, which tell owners that staff entered their paper
 // ballot or lift signature (录入告知). It skips numbers that can no longer be used, and updates the text if the template
 // has changed. These SMS are sent even if the vote has closed or its final result is postponed (暂缓封存).
 func (s *Service) checkEntered(tx *gorm.DB, run *sms.Run, due []sms.Message) (v sms.Verdict, _ error) {

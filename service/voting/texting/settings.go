@@ -78,7 +78,8 @@ func (s *Service) digestSettings(c SettingsWithKey) (string, error) {
 	return s.digestOf(values...)
 }
 
-func (s *Service) readConfig(db *gorm.DB) (_ sms.Config, on bool, _ error) {
+// ReadConfig returns the provider's settings, and whether SMS is switched on.
+func (s *Service) ReadConfig(db *gorm.DB) (_ sms.Config, on bool, _ error) {
 	c, err := s.readSettings(db)
 	return sms.Config{Account: c.account(), DailyLimit: c.DailyLimit}, c.enabled, err
 }

@@ -15,12 +15,9 @@ type Service struct {
 	sender *sms.Service
 }
 
-// New returns a Service, and sets the sender's ReadConfig and Check hooks and base.TextOwners.
+// New returns a Service that queues its SMS with sender.
 func New(base *motion.Base, sender *sms.Service) *Service {
-	s := &Service{Base: base, sender: sender}
-	sender.ReadConfig, sender.Check = s.readConfig, s.checkBeforeSending
-	base.TextOwners = s.queueForBallot
-	return s
+	return &Service{Base: base, sender: sender}
 }
 
 // Kind is the purpose of an SMS. Each kind has its own template.

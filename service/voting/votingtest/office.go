@@ -123,7 +123,7 @@ func newVoting(b *motion.Base) *voting.Service {
 		Endings: &endings.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}}
 	s.SummarizeDoubts = doubted.Summarize
 	s.ListDoubtMatters = doubted.ListMatters
-	texting.New(b, &sms.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}) // sets b.TextOwners
+	s.TextOwners = texting.New(b, &sms.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}).QueueForBallot
 	return s
 }
 
