@@ -70,18 +70,16 @@ var staffSubject = regexp.MustCompile(`gongdi/api/staff/\w+`)
 // releasedNames maps the schema names of renamed Go types to the names that were released, because generated clients
 // name their classes after the schemas.
 var releasedNames = map[string]string{
-	"BankPossibleDuplicate":      "BankTwin",
-	"DoorsListStairwellProgress": "DoorsListVisit",
-	"DoorsStairwellProgress":     "DoorsVisit",
-	"MessagesChannelCounts":      "MessagesSplit",
-	"RegistryOwnerMatch":         "RegistryLikeness",
-	"RegistryRequestDetails":     "RegistryCaseFile",
-	"RegistryRevealedHomeData":   "RegistryRevealed",
-	"RegistrySMSPreference":      "RegistrySMSWish",
-	"SealWarning":                "OpenMatter",
-	"WaitingDecisionResult":      "WaitingDecided",
-	"WaitingListDecisionResult":  "WaitingListDecided",
-	"WaitingOpenMatter":          "WaitingConcern",
+	"BankPossibleDuplicate":     "BankTwin",
+	"MessagesChannelCounts":     "MessagesSplit",
+	"RegistryOwnerMatch":        "RegistryLikeness",
+	"RegistryRequestDetails":    "RegistryCaseFile",
+	"RegistryRevealedHomeData":  "RegistryRevealed",
+	"RegistrySMSPreference":     "RegistrySMSWish",
+	"SealWarning":               "OpenMatter",
+	"WaitingDecisionResult":     "WaitingDecided",
+	"WaitingListDecisionResult": "WaitingListDecided",
+	"WaitingOpenMatter":         "WaitingConcern",
 
 	"ResidentPost-complaintsRequest": "Post-complaintsRequest",
 }

@@ -24,7 +24,7 @@ var draftKinds = map[string]drafts.Kind{
 // new version.
 var draftRoutes = []string{
 	"POST ", "GET {id}", "GET {id}/page", "PUT {id}", "DELETE {id}", "PUT {id}/files", "PUT {id}/silence-rule",
-	"POST {id}/questionnaire", "POST {id}/publish", "POST {id}/review", "POST {id}/revise", "POST {id}/revision/confirm",
+	"POST {id}/publish", "POST {id}/review", "POST {id}/revise", "POST {id}/revision/confirm",
 }
 
 // draftKindOf returns the kind of draft that a route serves, or nil unless the route matches both draftKinds and

@@ -19,7 +19,7 @@ func TestVerifyChecksTheRecordOfService(t *testing.T) {
 		b.Cast("1-1-1", vote.Agree)
 		b.Finish()
 		var zipped, text bytes.Buffer
-		o.Must(o.WriteEvidenceBundle(o.Ctx, votingtest.Clerk, b.Motion.ID, "", &zipped))
+		o.Must(o.WriteEvidenceBundle(o.Ctx, votingtest.Clerk, b.Motion.ID, &zipped))
 		o.Must(o.WriteServiceRecord(o.Ctx, votingtest.Clerk, b.Motion.ID, &text))
 		return zipped.String(), text.String()
 	}

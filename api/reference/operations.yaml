@@ -126,9 +126,6 @@ tasks:
       - id: get-motions-id-evidence-zip
         summary: 下载证据包（监票人或已获批准的业主）
         errors: [evidence_not_granted, motion_not_closed]
-      - id: post-motions-id-evidence
-        summary: 领取证据包（监票人或已获批准的业主）
-        errors: [evidence_not_granted, motion_not_closed]
   - name: 认缴出资
     description: 只记账，不收款
     operations:
@@ -343,12 +340,6 @@ tasks:
   - name: 不是我签的
     description: 查看并否认工作人员代录的票和签字
     operations:
-      - id: post-motions-id-ballots-voter_id-denial
-        summary: 否认工作人员代录的纸质票
-        errors: [denial_decided, not_owner_then, nothing_to_deny]
-      - id: post-lift-plans-id-agreement-property_id-denial
-        summary: 否认工作人员代录的电梯签字
-        errors: [denial_decided, not_owner_then, nothing_to_deny]
       - id: get-me-entries
         summary: 列出工作人员以我家名义录入的记录
       - id: post-me-entries-entry_id-denial

@@ -200,7 +200,6 @@ staff_tasks:
     operations:
       - {id: get-staff-grid-members, summary: 列出网格员及其负责的楼栋}
       - {id: put-staff-grid-members-id-buildings, summary: 指定网格员负责的楼栋}
-      - {id: get-staff-motions-id-visits, summary: 按楼栋和单元统计待入户的户数}
       - {id: get-staff-motions-id-doors, summary: 查看楼栋户图}
       - {id: get-staff-motions-id-reminders, summary: 列出表决的待提醒住户}
       - {id: get-staff-motions-id-reminders-xlsx, summary: 下载表决的待提醒名单}
@@ -250,7 +249,6 @@ staff_tasks:
       - {id: get-staff-motions-id-papers, summary: 列出待复核的纸质票}
       - {id: get-staff-motions-id-ballots-voter_id-scans-file_id, summary: 查看纸质票的扫描件}
       - {id: post-staff-motions-id-ballots-voter_id-confirm, summary: 复核一张纸质票}
-      - {id: post-staff-motions-id-confirmations, summary: 批量复核纸质票}
       - {id: put-staff-motions-id-ballots-voter_id-reading, summary: 登记复核不一致}
       - {id: get-staff-motions-id-readings, summary: 列出复核不一致的纸质票}
       - {id: post-staff-motions-id-ballots-voter_id-conflict, summary: 登记业主当面确认以纸质票还是手机票为准}
@@ -299,8 +297,6 @@ staff_tasks:
     description: 受理“不是我签的”，作废或维持
     operations:
       - {id: get-staff-properties-id-entries, summary: 列出以一户名义代录的记录}
-      - {id: post-staff-motions-id-ballots-voter_id-denial, summary: 登记业主否认纸质票}
-      - {id: post-staff-lift-plans-id-agreement-property_id-denial, summary: 登记业主否认电梯签字}
       - {id: post-staff-properties-id-entries-entry_id-denial, summary: 登记业主否认一项代录的记录}
       - {id: get-staff-doubts, summary: 列出待核实的投票、签字和认缴等}
       - {id: get-staff-doubts-id-scans-file_id, summary: 查看待核实事项的扫描件（留记录）}
@@ -432,7 +428,6 @@ staff_tasks:
       - {id: delete-staff-surveys-id, summary: 删除问卷草稿}
       - {id: get-staff-surveys-id-questionnaire-xlsx, summary: 下载问卷的题目表格}
       - {id: post-staff-questionnaires, summary: 读取题目表格（不保存）}
-      - {id: post-staff-surveys-id-questionnaire, summary: 用题目表格替换草稿的题目}
       - {id: post-staff-surveys-id-copy, summary: 复制问卷，改版或再发起一轮}
       - {id: post-staff-surveys-id-publish, summary: 发布问卷并通知居民}
       - {id: post-staff-estates-id-satisfaction-surveys, summary: 按模板发起小区的满意度调查}
@@ -831,9 +826,7 @@ staff_tasks:
       - {id: put-staff-county, summary: 修改县级设置}
       - {id: post-staff-county-administrator, summary: 成为县级管理员（仅一个街道且尚无县级管理员时）}
       - {id: get-staff-calendar-holidays, summary: 查看一年的节假日和调休}
-      - {id: post-staff-calendar-holidays, summary: 导入放假通知（文件）}
       - {id: post-staff-calendar-notices, summary: 导入放假通知（粘贴文字）}
-      - {id: get-staff-calendar-working-days, summary: 推算若干工作日后的日期}
       - {id: get-staff-calendar-publicity-end, summary: 推算公示期的最后一天}
   - name: 操作记录
     description: 供审计查阅

@@ -16,13 +16,8 @@ type denialBody struct {
 
 func (h *handlers) registerDenials(a *api.API) {
 	const tag = "待核实"
-	route := func(path, what string) api.RouteOn[*doubts.Target] {
-		return doubtbody.OnTarget(h.Doubts, newRoute(http.MethodPost, path+"/denial", tag, "deny "+what))
-	}
-	api.HandleOn(a, route("/motions/{id}/ballots/{voter_id}", "a paper ballot that staff entered"), h.denyBallot)
-	api.HandleOn(a, route("/lift-plans/{id}/agreement/{property_id}", "a lift signature that staff entered"),
-		h.denyAgreement)
-	api.HandleOn(a, route("/me/entries/{entry_id}", "anything that staff entered"), h.denyEntry)
+	deny := newRoute(http.MethodPost, "/me/entries/{entry_id}/denial", tag, "deny anything that staff entered")
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, deny), h.denyEntry)
 	api.Handle(a, getRoute("/me/entries", tag,
 		"list everything that staff entered in the caller's name, with denials and their answers"), h.listEntries)
 	seen := newRoute(http.MethodPut, "/me/entries/{entry_id}/seen", tag,
@@ -63,31 +58,13 @@ func (h *handlers) showEntryScan(ctx context.Context, in *struct {
 	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
-func (h *handlers) denyBallot(ctx context.Context, t *doubts.Target, in *struct {
-	doubtbody.BallotPath
-	Body *denialBody
-}) (*api.Body[doubts.DoubtState], error) {
-	return h.deny(ctx, t, in.Body)
-}
-
-func (h *handlers) denyAgreement(ctx context.Context, t *doubts.Target, in *struct {
-	doubtbody.AgreementPath
-	Body *denialBody
-}) (*api.Body[doubts.DoubtState], error) {
-	return h.deny(ctx, t, in.Body)
-}
-
 func (h *handlers) denyEntry(ctx context.Context, t *doubts.Target, in *struct {
 	EntryID string `path:"entry_id"`
 	Body    *denialBody
 }) (*api.Body[doubts.DoubtState], error) {
-	return h.deny(ctx, t, in.Body)
-}
-
-func (h *handlers) deny(ctx context.Context, t *doubts.Target, body *denialBody) (*api.Body[doubts.DoubtState], error) {
 	var denial doubts.Denial
-	if body != nil {
-		denial.Words = body.Words
+	if in.Body != nil {
+		denial.Words = in.Body.Words
 	}
 	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, denial)
 	return api.Answer(stored), err

@@ -29,7 +29,7 @@ func (h *handlers) registerEvidence(a *api.API) {
 		"whether the caller may download the evidence bundle"), h.showEvidenceRequest)
 	api.Handle(a, route(http.MethodPut, "evidence-request", "ask the street for the evidence; logged"), h.askForEvidence)
 	api.Handle(a, route(http.MethodGet, "evidence.zip", "the evidence, for a scrutineer or once it is granted; logged"),
-		func(ctx context.Context, in *EvidencePath) (*api.File, error) { return h.writeEvidence(ctx, in.ID, "") })
+		h.writeEvidence)
 }
 
 func (h *handlers) showEvidenceRequest(ctx context.Context, in *EvidencePath) (*api.Body[evidenceRequestBody], error) {
@@ -56,14 +56,14 @@ func (h *handlers) askForEvidence(ctx context.Context, in *struct {
 	return h.showEvidenceRequest(ctx, &in.EvidencePath)
 }
 
-func (h *handlers) writeEvidence(ctx context.Context, motionID, reason string) (*api.File, error) {
-	if _, err := h.Voting.EnsureSealed(ctx, motionID); err != nil {
+func (h *handlers) writeEvidence(ctx context.Context, in *EvidencePath) (*api.File, error) {
+	if _, err := h.Voting.EnsureSealed(ctx, in.ID); err != nil {
 		return nil, err
 	}
-	if err := h.Voting.Authority.MayTakeEvidence(ctx, api.Caller(ctx), motionID); err != nil {
+	if err := h.Voting.Authority.MayTakeEvidence(ctx, api.Caller(ctx), in.ID); err != nil {
 		return nil, err
 	}
-	return api.NewDownload("application/zip", "evidence-"+motionID+".zip", func(w io.Writer) error {
-		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), motionID, reason, w)
+	return api.NewDownload("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
+		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), in.ID, w)
 	})
 }

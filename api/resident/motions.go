@@ -146,10 +146,6 @@ func (h *handlers) registerMotions(a *api.API) {
 	tally.Check = h.maySeeMotion
 	api.Handle(a, tally, h.showTally)
 	h.registerMotionFiles(a, tag)
-	request := newRoute(http.MethodPost, "/motions/{id}/evidence", tag,
-		"the evidence of a sealed result, for a scrutineer or once it is granted; logged")
-	request.Check = h.onRoll
-	api.Handle(a, request, h.requestEvidence)
 }
 
 func (h *handlers) mayCast(ctx context.Context, caller model.Caller, param api.Params) (authority.Entitlement, error) {
@@ -340,15 +336,6 @@ func (h *handlers) showTally(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return h.tallies.Answer(in.ID, t, in.Known)
-}
-
-func (h *handlers) requestEvidence(ctx context.Context, in *struct {
-	ID   string `path:"id"`
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
-	}
-}) (*api.File, error) {
-	return h.writeEvidence(ctx, in.ID, in.Body.Reason)
 }
 
 func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ballot.OwnVoter) motionBody {

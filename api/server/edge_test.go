@@ -130,9 +130,9 @@ func TestWrongFieldsAreNamedInPlainWords(t *testing.T) {
 	}{
 		{http.MethodPost, "/projects", map[string]any{"estate_id": "x", "batch_year": 2026, "area_m2": 93.333},
 			"body 面积最多两位小数"},
-		{http.MethodGet, "/calendar/working-days?from=2026-09-18", nil, "query.days 请填写这一项"},
-		{http.MethodGet, "/calendar/working-days?from=2026-09-18&days=x", nil, "query.days 应为整数"},
-		{http.MethodGet, "/calendar/working-days?from=2026-09-18&days=367", nil, "query.days 不能大于 366"},
+		{http.MethodGet, "/calendar/publicity-end?from=2026-09-18", nil, "query.days 请填写这一项"},
+		{http.MethodGet, "/calendar/publicity-end?from=2026-09-18&days=x", nil, "query.days 应为整数"},
+		{http.MethodGet, "/calendar/publicity-end?from=2026-09-18&days=367", nil, "query.days 不能大于 366"},
 		{http.MethodGet, "/complaints?status=done", nil, "query.status 请从给出的选项中选择"},
 		{http.MethodPost, "/projects", map[string]any{"estate_id": "x", "batch_year": 2026, "total_fen": 2_000_000_000_000},
 			"body.total_fen 不能大于 10,000,000,000 元"},

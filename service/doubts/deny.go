@@ -25,96 +25,39 @@ var (
 	ErrNotOwnerThen  = fault.New(fault.Forbidden, "not_owner_then", "只有当时的产权人或其继承人可以否认")
 )
 
-// Target identifies the act that an owner says is not theirs (否认), in one of three ways. EntryID names a record that
-// staff entered. MotionID and VoterID name a voter's ballot. PlanID and PropertyID name a home's signature on a lift
-// plan.
+// Target identifies the act that an owner says is not theirs (否认). EntryID names a record that staff entered. In a
+// clerk's request, PropertyID names its home.
 type Target struct {
-	EntryID            string
-	MotionID, VoterID  string
-	PlanID, PropertyID string
-	homes              []string
-	entry              *Doubt // set when a resident identified the entry by its ID
+	EntryID    string
+	PropertyID string
+	homes      []string
+	entry      *Doubt // set in a resident's request
 }
-
-// findIn searches the given list for the Doubt about the ballot, signature or other record that t identifies. It
-// returns nil if there is none. If several match, it prefers one on which staff have not yet ruled. Among those, a
-// signature on a lift's cost agreement comes before a consent to occupy private space (占用专有部分同意书).
-func (t *Target) findIn(all []*Doubt) *Doubt {
-	if t.EntryID != "" {
-		return findDoubtByID(all, t.EntryID)
-	}
-	var decided *Doubt
-	for _, kind := range []model.ActKind{model.ActBallot, model.ActSignature, model.ActConsent} {
-		for _, d := range all {
-			if a := d.Latest(); a.Kind != kind || a.VoterID != t.VoterID || a.PlanID != t.PlanID {
-				continue
-			}
-			if d.DecidedAt == nil {
-				return d
-			}
-			decided = d
-		}
-	}
-	return decided
-}
-
-const (
-	placeOfHome = "SELECT p.id, e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE "
-	homeOfVoter = "p.id IN (SELECT property_id FROM roll_properties WHERE motion_id = @motion AND voter_id = @voter)"
-	homeOfPlan  = "p.id IN (SELECT property_id FROM lift_shares WHERE plan_id = @plan AND property_id = @home)"
-)
 
 // Locate finds the homes of the act that an owner says is not theirs (否认), and returns t with them filled in. It
-// returns a not-found error if the caller is a clerk and the homes are outside their area. A resident gets that error
-// unless they are bound (绑定) to one of the homes as an owner, or were until it was sold.
+// returns a not-found error if the caller is a clerk and the home is outside their area. A resident gets that error
+// unless the act is among their own entries (see ListOwn).
 func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*Target, error) {
 	db := s.DB.Read(ctx)
-	where := "p.id = @home"
-	switch {
-	case t.VoterID != "":
-		where = homeOfVoter
-	case t.PlanID != "":
-		where = homeOfPlan
-	case caller.Kind != model.StaffSession:
+	if caller.Kind != model.StaffSession {
 		own, err := s.listOwn(db, caller.ID)
-		if d := findDoubtByID(own, t.EntryID); d != nil {
-			t.homes = listHomes(d.Acts)
-			t.entry = d
-			return &t, nil
+		t.entry = findDoubtByID(own, t.EntryID)
+		if t.entry == nil {
+			return nil, cmp.Or[error](err, fault.ErrNotFound)
 		}
-		return nil, cmp.Or[error](err, fault.ErrNotFound)
-	}
-	var places []struct{ ID, AreaCode string }
-	values := map[string]any{"motion": t.MotionID, "voter": t.VoterID, "plan": t.PlanID, "home": t.PropertyID}
-	if err := db.Raw(placeOfHome+where, values).Scan(&places).Error; err != nil {
-		return nil, fmt.Errorf("find the homes of a denial: %w", err)
-	}
-	for _, p := range places {
-		if caller.Kind != model.StaffSession || caller.Covers(p.AreaCode) {
-			t.homes = append(t.homes, p.ID)
-		}
-	}
-	if len(t.homes) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	if caller.Kind == model.StaffSession {
+		t.homes = listHomes(t.entry.Acts)
 		return &t, nil
 	}
-	return &t, s.checkBound(db, caller.ID, t.homes)
-}
-
-func (s *Service) checkBound(db *gorm.DB, residentID string, homes []string) error {
-	e, err := s.readEntries(db, homes)
+	estate, err := store.One[model.Estate](db, "the estate of home "+t.PropertyID,
+		"SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?", t.PropertyID)
 	if err != nil {
-		return err
+		return nil, err
 	}
-	isOwn := func(t title.Binding) bool { return t.Account == residentID && t.Holds() }
-	for _, home := range homes {
-		if slices.ContainsFunc(e.titles.Of(home).Bindings, isOwn) {
-			return nil
-		}
+	if !caller.Covers(estate.AreaCode) {
+		return nil, fault.ErrNotFound
 	}
-	return fault.ErrNotFound
+	t.homes = []string{t.PropertyID}
+	return &t, nil
 }
 
 // Denial (否认) is an owner's statement that an act entered by staff is not theirs (不是我签的). Name is used only when a
@@ -184,12 +127,11 @@ func (s *Service) findDeniable(db *gorm.DB, caller model.Caller, t *Target, name
 	if err != nil {
 		return nil, nil, err
 	}
-	isOfOthers := func(d *Doubt) bool { return !slices.Contains(e.listDeniers(d), caller.ID) }
-	d := cmp.Or(t.findIn(slices.DeleteFunc(slices.Clone(e.all), isOfOthers)), t.findIn(e.all))
+	d := findDoubtByID(e.all, t.EntryID)
 	switch {
 	case d == nil || d.Status == model.DoubtStruck || d.Status == model.DoubtUnneeded:
 		return nil, nil, ErrNothingToDeny
-	case caller.Kind != model.StaffSession && isOfOthers(d):
+	case caller.Kind != model.StaffSession && !slices.Contains(e.listDeniers(d), caller.ID):
 		return nil, nil, ErrNotOwnerThen
 	case d.Status == model.DoubtStands:
 		return nil, nil, ErrDenialDecided

@@ -36,7 +36,8 @@ func raceDenials(t *testing.T, h *apitest.App, node *store.DB) {
 	var lead time.Duration // of the denial; each round's loser starts earlier in the next, so that the two meet
 	closes := map[int]int{}
 	for range 30 {
-		target, err := replica.Locate(t.Context(), counter, openVoteWithPaper(h, clerk, estate))
+		motionID, paper := openVoteWithPaper(h, clerk, estate)
+		target, err := replica.Locate(t.Context(), counter, paper)
 		apitest.Check(t, err)
 		var denying sync.WaitGroup
 		denying.Go(func() {
@@ -44,10 +45,10 @@ func raceDenials(t *testing.T, h *apitest.App, node *store.DB) {
 			_, err = replica.Deny(t.Context(), counter, target, doubts.Denial{Name: "测试甲"})
 		})
 		time.Sleep(lead)
-		closed := h.Post(clerk, motionsPath+"/"+target.MotionID+"/close", map[string]any{"reason": "都投了"})
+		closed := h.Post(clerk, motionsPath+"/"+motionID+"/close", map[string]any{"reason": "都投了"})
 		denying.Wait()
 		apitest.Check(t, err)
-		checkOrder(t, h, target.MotionID, closed)
+		checkOrder(t, h, motionID, closed)
 		closes[closed.Status]++
 		if step := time.Millisecond + lead.Abs()/3; closed.Status == 200 {
 			lead += step
@@ -58,16 +59,23 @@ func raceDenials(t *testing.T, h *apitest.App, node *store.DB) {
 	t.Logf("closes by status: %v", closes)
 }
 
-func openVoteWithPaper(h *apitest.App, clerk, estate string) doubts.Target {
+func openVoteWithPaper(h *apitest.App, clerk, estate string) (motionID string, paper doubts.Target) {
 	id := h.Post(clerk, motionsPath, map[string]any{"scope": map[string]any{"type": "estate", "id": estate},
 		"kind": "ordinary", "title": "门禁", "text": "是否同意？", "paper_check": "single",
 		"opens_at": h.Now().Add(-time.Minute), "closes_at": h.Now().Add(time.Hour)}).Want(201).Text("id")
 	path := motionsPath + "/" + id
 	h.Post(clerk, path+"/publish", nil).Want(200)
-	voter := h.Get(clerk, path+"/voters").Want(200).Text("items", 0, "voter_id")
-	h.Put(clerk, path+"/ballots/"+voter,
+	voters := h.Get(clerk, path+"/voters").Want(200)
+	h.Put(clerk, path+"/ballots/"+voters.Text("items", 0, "voter_id"),
 		map[string]any{"channel": "paper", "choice": "agree", "signed_on": quantity.DateOf(h.Now())}).Want(200)
-	return doubts.Target{MotionID: id, VoterID: voter}
+	home := voters.Text("items", 0, "properties", 0, "id")
+	entries := h.Get(clerk, "/api/v1/staff/properties/"+home+"/entries").Want(200)
+	for i := range entries.Items("items") {
+		if entries.Text("items", i, "motion_id") == id {
+			paper = doubts.Target{PropertyID: home, EntryID: entries.Text("items", i, "id")}
+		}
+	}
+	return id, paper
 }
 
 // checkOrder wants the denial stored, and the vote either unsealed because of it or sealed before it.

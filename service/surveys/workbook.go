@@ -1,16 +1,11 @@
 package surveys
 
 import (
-	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
-
-	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/workbook"
@@ -177,27 +172,6 @@ func valueText(v opinion.Value) string {
 		return "不清楚"
 	}
 	return v.Text
-}
-
-// Import replaces a draft survey's questions with those read from a workbook.
-func (s *Service) Import(ctx context.Context, caller model.Caller, id string, src io.ReaderAt,
-	size int64) (*model.Survey, []SheetWarning, error) {
-	questions, warnings, err := ReadQuestionnaire(ctx, src, size)
-	if err != nil {
-		return nil, nil, err
-	}
-	text, err := json.Marshal(questions)
-	if err != nil {
-		return nil, nil, fmt.Errorf("write down questions: %w", err)
-	}
-	v, err := s.changeSurvey(ctx, caller, id, "import", func(_ *gorm.DB, v *model.Survey) error {
-		if v.Stage != model.SurveyDraft {
-			return ErrNotDraft
-		}
-		v.Questions = string(text)
-		return refuseFindings(checkConsentUnit(v.Unit, questions))
-	})
-	return v, warnings, err
 }
 
 // TemplateOf returns the built-in questionnaire with the given code.

@@ -174,7 +174,7 @@ func (h *history) cancelled() {
 		h.Motion.ID) > 0 {
 		h.t.Fatal("a cancelled vote has a result")
 	}
-	h.Refuses(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, "复核", io.Discard), motion.ErrNotClosed, "")
+	h.Refuses(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, io.Discard), motion.ErrNotClosed, "")
 }
 
 func (h *history) households() []household {
@@ -756,7 +756,7 @@ func (h *history) words() []said {
 // corrections.
 func (h *history) verified() {
 	var zip bytes.Buffer
-	h.Must(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, "复核", &zip))
+	h.Must(h.WriteEvidenceBundle(h.Ctx, Street, h.Motion.ID, &zip))
 	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), h.Key.Public())
 	h.Must(err)
 	if !report.IsValid() {

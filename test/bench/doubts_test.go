@@ -22,7 +22,7 @@ func BenchmarkDoubtsBeforeSeal(b *testing.B) {
 		t := found(b, address, 1, 0)
 		t.importOwners(5000)
 		id := t.open(voting.Draft{Kind: model.Special, Title: "表决", Text: "是否同意", PaperCheck: model.PaperSingle}).ID
-		t.raiseDoubts(id, t.enterPapers(b, id, 4000)[:3*each])
+		t.raiseDoubts(t.enterPapers(b, id, 4000)[:3*each])
 		m, err := t.Voting.FindPublished(b.Context(), id)
 		apitest.Check(b, err)
 
@@ -73,7 +73,7 @@ WHERE motion_id = ? ORDER BY voter_id LIMIT ?`
 }
 
 // raiseDoubts records in turn a death, a sale from before the vote, and a denial.
-func (t *town) raiseDoubts(motionID string, voters []paperVoter) {
+func (t *town) raiseDoubts(voters []paperVoter) {
 	second := t.Staff(model.RoleStreet, apitest.Street)
 	earlier := quantity.DateOf(t.Now()).AddDays(-30)
 	for i, v := range voters {
@@ -88,8 +88,8 @@ func (t *town) raiseDoubts(motionID string, voters []paperVoter) {
 			t.Post(t.clerk, home+"/transfer", object{"owners": []object{buyer}, "transferred_on": earlier, "reason": "新证"}).
 				Want(http.StatusOK)
 		default:
-			t.Post(t.clerk, "/api/v1/staff/motions/"+motionID+"/ballots/"+v.VoterID+"/denial", object{"name": "测试来人"}).
-				Want(http.StatusCreated)
+			entry := t.Get(t.clerk, home+"/entries").Want(http.StatusOK).Text("items", 0, "id")
+			t.Post(t.clerk, home+"/entries/"+entry+"/denial", object{"name": "测试来人"}).Want(http.StatusCreated)
 		}
 	}
 }

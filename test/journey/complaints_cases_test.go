@@ -12,6 +12,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/support/calendar"
 )
 
 func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
@@ -33,8 +34,9 @@ func TestACaseFromItsFilingToTheLastWord(t *testing.T) {
 			filed.Text("status") != "submitted" || len(filed.Text("number")) != 9 {
 			t.Errorf("%s", filed.Raw)
 		}
-		due, err := h.Calendar.WorkingDays(t.Context(), quantity.DateOf(h.Now()), 5)
+		holidays, err := calendar.Load(h.DB.Read(t.Context()), quantity.DateOf(h.Now()))
 		apitest.Check(t, err)
+		due := holidays.WorkingDays(quantity.DateOf(h.Now()), 5)
 		if got := filed.Text("due_at"); got != string(due.Date)+"T23:59:59+08:00" ||
 			filed.At("provisional") != due.Provisional {
 			t.Errorf("due %s, want %+v", got, due)
@@ -341,7 +343,7 @@ func TestACorrectedCalendarMovesADeadlineWithItsReason(t *testing.T) {
 		due := filed.Text("due_at")[:10]
 		year := due[:4]
 		notice := fmt.Sprintf(`{"year":%s,"days":[{"name":"临时放假","date":"%s","isOffDay":true}]}`, year, due)
-		h.Upload(s.clerk, "/api/v1/staff/calendar/holidays", "days.json", []byte(notice)).Want(200)
+		h.Post(s.clerk, staffAPI+"calendar/notices", object{"text": notice}).Want(200)
 		moved := h.Get(resident, "/api/v1/complaints/"+filed.Text("id")).Want(200)
 		if moved.Text("due_at")[:10] <= due || !strings.Contains(string(moved.Raw), "节假日安排更正") {
 			t.Errorf("%s, was %s", moved.Raw, due)

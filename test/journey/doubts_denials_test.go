@@ -15,7 +15,8 @@ func TestADenialRemovesNothingUntilAClerkStrikes(t *testing.T) {
 		motion := w.openVote()
 		owner, _ := w.claim("乙", 1, "乙", "document", "verified")
 		coOwner, _ := w.claim("丙", 1, "丙", "document", "verified")
-		w.deny(owner, motion, 1).Code(409, "nothing_to_deny")
+		w.Get(owner, ownEntries).Has(`"total":0`)
+		w.Post(owner, ownEntries+"/none/denial", nil).Want(404)
 		for home := range 3 {
 			w.enterYes(motion, home, nil)
 		}
@@ -94,7 +95,7 @@ func TestADenialAfterTheSealCanCloseTheGates(t *testing.T) {
 		seller, _ := w.claim("甲", 0, "甲", "document", "verified")
 		w.transfer(0, "", "戊")
 		buyer, _ := w.claim("戊", 0, "戊", "document", "verified")
-		w.deny(buyer, motion, 0).Code(403, "not_owner_then")
+		w.deny(buyer, motion, 0).Want(404)
 		w.denyAtCounter(w.clerk, motion, 0, "戊").Code(403, "not_owner_then")
 		id := w.deny(seller, motion, 0).Want(201).Text("id")
 		w.Get(w.clerk, decisionPath+motion+"/tally").Has(`"doubts":{"open":1,"struck":0`)
@@ -140,7 +141,7 @@ func TestADenialOfALiftSignatureEndsWhatTheHomeOwes(t *testing.T) {
 		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
 		scan := w.enterSigned(plan, 0, 1, 2, 3).Text("scan_file_ids", 0)
 		w.Get(owner, ownEntries).Has(`"shares_paper":true`, `"scan_file_ids":[]`, "amount_fen", `"total":1`)
-		id := w.Post(owner, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(0)+"/denial", nil).Want(201).Text("id")
+		id := w.deny(owner, plan, 0).Want(201).Text("id")
 		w.Get(owner, ownEntries+"/"+id+"/scans/"+scan).Want(404)
 		w.Get(w.clerk, doubtsPath+"?lift_plan_id="+plan).Has(scan)
 		struck := w.strikeTogether(w.second, id)
@@ -193,7 +194,7 @@ func TestADenialCoversOnlyTheSignaturesOfOnesOwnTime(t *testing.T) {
 		buyer, _ := w.claim("戊", 0, "戊", "document", "verified")
 		buyersScan := w.enterSigned(plan, 0).Text("scan_file_ids", 0)
 		for owner, scan := range map[string]string{seller: sellersScan, buyer: buyersScan} {
-			w.Post(owner, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(0)+"/denial", nil).Want(201)
+			w.Post(owner, ownEntries+"/"+w.Get(owner, ownEntries).Text("items", 0, "id")+"/denial", nil).Want(201)
 			w.Get(owner, ownEntries).Has(`["`+scan+`"]`, `"total":1`)
 		}
 		w.wantDoubts("signature denied", "signature denied")

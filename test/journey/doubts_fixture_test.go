@@ -81,12 +81,40 @@ func (s *street) rerunUpgrades(t *testing.T) {
 
 const ownEntries = "/api/v1/me/entries"
 
-func (w *households) deny(token, motion string, home int) apitest.Answer {
-	return w.Post(token, "/api/v1/"+w.ballotOf(motion, home)+"/denial", fields{"words": "我在外地"})
+// entryOf returns the id of what staff entered for a home in a vote or on a lift plan. It prefers an undecided entry.
+func (s *street) entryOf(home, matter string) (id string) {
+	s.T.Helper()
+	list := s.Get(s.clerk, staffHomes+home+"/entries").Want(200)
+	for i := range list.Items("items") {
+		if list.At("items", i, "motion_id") != matter && list.At("items", i, "lift_plan_id") != matter {
+			continue
+		}
+		id = list.Text("items", i, "id")
+		if list.At("items", i, "decided_at") == nil {
+			return id
+		}
+	}
+	if id == "" {
+		s.T.Fatalf("nothing was entered on %s: %s", matter, list.Raw)
+	}
+	return id
 }
 
-func (w *households) denyAtCounter(token, motion string, home int, p inventedPerson) apitest.Answer {
-	return w.Post(token, staffAPI+w.ballotOf(motion, home)+"/denial", fields{"name": p.name()})
+// denyEntry has a resident deny what entryOf finds.
+func (s *street) denyEntry(token, home, matter string) apitest.Answer {
+	s.T.Helper()
+	return s.Post(token, ownEntries+"/"+s.entryOf(home, matter)+"/denial", fields{"words": "我在外地"})
+}
+
+func (w *households) deny(token, matter string, home int) apitest.Answer {
+	w.T.Helper()
+	return w.denyEntry(token, w.home(home), matter)
+}
+
+func (w *households) denyAtCounter(token, matter string, home int, p inventedPerson) apitest.Answer {
+	w.T.Helper()
+	id := w.home(home)
+	return w.Post(token, staffHomes+id+"/entries/"+w.entryOf(id, matter)+"/denial", fields{"name": p.name()})
 }
 
 func (w *households) closeAndVerify(motion string, printed ...string) {

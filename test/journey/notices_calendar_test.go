@@ -13,11 +13,8 @@ func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
 		forgetHolidaysAfter(h, 2026)
 		street, path := h.Staff(model.RoleStreet, apitest.Street), "/api/v1/staff/calendar/"
 		for query, want := range map[string]string{
-			"working-days?from=2026-09-18&days=5":    "2026-09-24",
-			"working-days?from=2026-09-30&days=5":    "2026-10-13",
 			"publicity-end?from=2026-09-24&days=7":   "2026-10-08",
 			"publicity-end?from=2026-11-21&days=7":   "2026-11-30",
-			"working-days?from=2026-12-30&days=366":  "2028-06-14",
 			"publicity-end?from=2026-12-30&days=366": "2027-12-31",
 		} {
 			got := h.Get(street, path+query).Want(200)
@@ -30,7 +27,6 @@ func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
 			"from=2026-09-18", "days=5",
 			"from=9999-12-31&days=5", "from=2026-09-18&days=x",
 		} {
-			h.Get(street, path+"working-days?"+query).Want(422)
 			h.Get(street, path+"publicity-end?"+query).Want(422)
 		}
 		both := h.Get(street, path+"holidays?year=2026&until_year=2027").Want(200)
@@ -42,12 +38,12 @@ func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
 			got.Text("items", 1, "date") != "2027-02-05" || got.Text("items", 1, "name") != "春节" {
 			t.Errorf("%s", got.Raw)
 		}
-		notice := []byte(`{"year":2027,"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true}]}`)
-		done := h.Upload(h.Staff(model.RoleAdmin, apitest.Street), path+"holidays", "2027.json", notice).Want(200)
+		notice := object{"text": `{"year":2027,"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true}]}`}
+		done := h.Post(h.Staff(model.RoleAdmin, apitest.Street), path+"notices", notice).Want(200)
 		if done.Number("year") != 2027 || len(done.Items("added")) != 1 || len(done.Items("removed")) != 0 {
 			t.Errorf("%s", done.Raw)
 		}
-		if got := h.Get(street, path+"working-days?from=2026-12-30&days=5").Want(200); got.Text("date") != "2027-01-07" ||
+		if got := h.Get(street, path+"publicity-end?from=2026-12-30&days=2").Want(200); got.Text("date") != "2027-01-04" ||
 			got.At("provisional") != false {
 			t.Errorf("%s", got.Raw)
 		}
@@ -69,15 +65,14 @@ func TestTheOfficeAsksWhenPeriodsEnd(t *testing.T) {
 		if pasted.Number("year") != 2027 || len(pasted.Items("added")) != 32 {
 			t.Errorf("%d added: %s", len(pasted.Items("added")), pasted.Raw)
 		}
-		if got := h.Get(street, path+"working-days?from=2027-01-29&days=2").Want(200); got.Text("date") != "2027-02-01" ||
+		if got := h.Get(street, path+"publicity-end?from=2027-01-29&days=1").Want(200); got.Text("date") != "2027-01-31" ||
 			got.At("provisional") != false {
 			t.Errorf("%s", got.Raw)
 		}
 		h.Post(street, path+"notices", map[string]any{"text": "2027年放假：1月1日放假"}).Code(422, "holidays_incomplete")
-		h.Upload(h.Staff(model.RoleCommunity, apitest.Street), path+"holidays", "2027.json", notice).Code(403, "forbidden")
-		h.Upload(street, path+"holidays", "2027.json", []byte("PK")).Code(422, "holidays_unreadable")
-		h.Upload(street, path+"holidays", "2027.json", []byte("{}")).Code(422, "holidays_no_year")
-		h.Upload(street, path+"holidays", "2027.json",
-			[]byte(`{"year":2027,"days":[{"date":"1","isOffDay":true}]}`)).Code(422, "holidays_wrong_day")
+		h.Post(h.Staff(model.RoleCommunity, apitest.Street), path+"notices", notice).Code(403, "forbidden")
+		h.Post(street, path+"notices", object{"text": "PK"}).Code(422, "holidays_unreadable")
+		h.Post(street, path+"notices", object{"text": "{}"}).Code(422, "holidays_no_year")
+		h.Post(street, path+"notices", object{"text": `{"year":2027,"days":[{"date":"1","isOffDay":true}]}`}).Code(422, "holidays_wrong_day")
 	})
 }

@@ -226,20 +226,20 @@ func TestACalendarMovesWhatWasAnEstimate(t *testing.T) {
 		if kit := s.Get(s.clerk, office+"/"+id+"/kit").Want(200); !strings.Contains(kit.Text("text"), "公示期到2027年1月5日（暂定）为止") {
 			t.Errorf("what hangs in the stairwell does not say 暂定: %s", kit.Raw)
 		}
-		notice := []byte(`{"year":2027,"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true},{"name":"元旦","date":"2027-01-05","isOffDay":true}]}`)
-		s.Upload(s.clerk, "/api/v1/staff/calendar/holidays", "2027.json", notice).Want(200)
+		notice := object{"text": `{"year":2027,"days":[{"name":"元旦","date":"2027-01-01","isOffDay":true},{"name":"元旦","date":"2027-01-05","isOffDay":true}]}`}
+		s.Post(s.clerk, staffAPI+"calendar/notices", notice).Want(200)
 		after := s.Get(s.clerk, office+"/"+id).Want(200)
 		due = s.Get(s.clerk, office+"/"+id+"/objections").Want(200)
 		if after.Text("ends_on") != "2027-01-06" || after.At("ends_provisional") != nil ||
 			due.Text("items", 0, "due_on") != "2027-01-07" || due.At("items", 0, "due_provisional") != nil {
 			t.Errorf("%s %s", after.Raw, due.Raw)
 		}
-		if got := s.Upload(s.clerk, "/api/v1/staff/calendar/holidays", "2027.json",
+		if got := s.Post(s.clerk, staffAPI+"calendar/notices",
 			notice).Want(200); len(got.Items("added"))+len(got.Items("changed"))+len(got.Items("removed")) != 0 {
 			t.Errorf("the same notice again changes %s", got.Raw)
 		}
-		s.Upload(s.clerk, "/api/v1/staff/calendar/holidays", "2027.json",
-			[]byte(`{"year":2027,"days":[{"name":"元旦","date":"2027-01-06","isOffDay":true}]}`)).Want(200)
+		s.Post(s.clerk, staffAPI+"calendar/notices",
+			object{"text": `{"year":2027,"days":[{"name":"元旦","date":"2027-01-06","isOffDay":true}]}`}).Want(200)
 		if got := s.Get(s.clerk, office+"/"+id).Want(200); got.Text("ends_on") != "2027-01-05" {
 			t.Errorf("a corrected notice moves a running period: %s", got.Raw)
 		}

@@ -154,8 +154,6 @@ func sendTextsAboutHomes(t *testing.T) {
 		w.Post(w.clerk, collectionsPath+"/"+collection+"/publish", nil).Want(200)
 		motion := w.openVote()
 		wantAccepted(w.enterYes(motion, 2, nil))
-		wantAccepted(w.Post(w.clerk, staffAPI+w.ballotOf(motion, 2)+"/denial",
-			fields{"name": "测试丁", "words": privateText}))
 		owner, binding := w.claim("乙", 1, "乙", "document", "verified")
 		voter, _ := homeOf(w.voters(motion)[1])
 		first, _ := homeOf(w.voters(motion)[0])
@@ -223,8 +221,6 @@ func sendTextsAboutLiftsAndMoney(t *testing.T) {
 
 		plan := w.Post(w.clerk, lifts, w.variant(nil)).Want(201).Text("id")
 		w.enterSigned(plan, 0, 2)
-		wantAccepted(w.Post(owner, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(0)+"/denial", words))
-		wantAccepted(w.Post(w.clerk, lifts+"/"+plan+"/agreement/"+w.home(2)+"/denial", atCounter))
 		sheet := w.Post(w.clerk, lifts+"/"+plan+"/sheets", fields{"kind": "agreement", "agreement_version": 1,
 			"accept": true, "homes": []fields{{"property_id": w.home(1), "signed_on": w.day(0)}},
 			"scan_file_ids": []string{w.paperPicture(t)}}).Want(201).Text("id")

@@ -74,7 +74,7 @@ func TestTheFirstScreenOfThePhoneIsOneCall(t *testing.T) {
 			t.Errorf("after the seal: %s", sealed.Raw)
 		}
 		s.grantEvidence(owner, motion)
-		proof := s.Post(owner, "/api/v1/motions/"+motion+"/evidence", map[string]any{"reason": "核对"}).Want(200)
+		proof := s.Get(owner, "/api/v1/motions/"+motion+"/evidence.zip").Want(200)
 		report, err := evidencetest.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
 		if !report.IsValid() || report.Sealed.Motion.Question != "您同意使用临江花园的维修资金吗？" || report.Sealed.Motion.Summary == "" {

@@ -37,8 +37,9 @@ func TestAnEstateNeedsAttentionOnlyWhileStaffsEntriesTurnItsVerdict(t *testing.T
 		r.wantDoubted("甲", false) // 5 of 6 would do
 
 		deny := func(n int) string {
-			token, ballot := r.bindVoter(vote, n)
-			return r.Post(token, "/api/v1/"+ballot+"/denial", fields{}).Want(201).Text("id")
+			token, _ := r.bindVoter(vote, n)
+			_, home := homeOf(r.voters(vote)[n])
+			return r.denyEntry(token, home, vote).Want(201).Text("id")
 		}
 		deny(0)
 		r.wantDoubted("甲", false) // 4 of 5

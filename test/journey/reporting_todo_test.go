@@ -130,11 +130,7 @@ func TestWhatWaitsToday(t *testing.T) {
 				t.Errorf("%s: %v, want %v", code, counted(todo)[code], n)
 			}
 		}
-		left := 0.0
-		visits := s.Get(s.clerk, staff+"/visits").Want(200)
-		for i := range visits.Items("items") {
-			left += visits.Number("items", i, "left")
-		}
+		left := s.Get(s.clerk, staff+"/households?open=true").Want(200).Number("total")
 		none, remind := s.Get(s.clerk, staff+"/voters?status=none").Want(200).Number("total"),
 			s.Get(s.clerk, staff+"/reminders").Want(200).Number("total")
 		if left != want["doors"] || none != want["doors"] || remind != want["doors"] {

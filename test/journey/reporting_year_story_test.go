@@ -104,7 +104,10 @@ func (y *ordinaryYear) askResidents() {
 	y.sealWith(overruled)
 
 	y.sealWith(y.openPoll("9号院"), sixYeses...)
-	y.asEachOwner("9号院", func(token, ballot string) { y.Post(token, "/api/v1/"+ballot+"/denial", fields{}).Want(201) })
+	y.asEachOwner("9号院", func(token, _ string) {
+		entry := y.Get(token, ownEntries).Want(200).Text("items", 0, "id")
+		y.Post(token, ownEntries+"/"+entry+"/denial", fields{}).Want(201)
+	})
 }
 
 // asEachOwner binds the owners of an estate with a poll, and passes on the token and the ballot's path of each.

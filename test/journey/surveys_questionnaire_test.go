@@ -24,12 +24,7 @@ func TestAQuestionnaireGoesOutAsAWorkbookAndComesBack(t *testing.T) {
 			t.Errorf("%v\n%v", got, want)
 		}
 
-		draft := s.Post(s.clerk, all[:len(all)-1], s.surveyFor("临江花园", nil)).Want(201).Text("id")
-		imported := all + draft + "/questionnaire"
-		if got := s.Upload(s.clerk, imported, "a.xlsx",
-			file).Want(200); fmt.Sprint(got.At("questions")) != fmt.Sprint(want) || got.Text("title") != "改造满意度" {
-			t.Errorf("%s", got.Raw)
-		}
+		const imported = "/api/v1/staff/questionnaires"
 		edit := func(cell, value string) []byte {
 			book, err := excelize.OpenReader(bytes.NewReader(file))
 			apitest.Check(t, err)
@@ -38,21 +33,17 @@ func TestAQuestionnaireGoesOutAsAWorkbookAndComesBack(t *testing.T) {
 			apitest.Check(t, book.Write(&out))
 			return out.Bytes()
 		}
-		if got := s.Upload(s.clerk, imported, "a.xlsx", edit("D2", "您家同意改造吗")).Want(200); got.Text("questions", 0,
-			"label") != "您家同意改造吗" {
-			t.Errorf("%s", got.Raw)
-		}
+		edited := s.Upload(s.clerk, imported, "a.xlsx", edit("D2", "您家同意改造吗")).Want(200)
+		wantText(t, "the edited label", edited.Text("questions", 0, "label"), "您家同意改造吗")
 		if got := s.Upload(s.clerk, imported, "a.xlsx", edit("C2", "作文")).Code(422,
 			"questionnaire_has_errors"); got.Text("errors", 0, "location") != "问卷!C2" {
 			t.Errorf("%s", got.Raw)
 		}
 		s.Upload(s.clerk, imported, "a.xlsx", edit("C1", "什么")).Code(422, "questionnaire_no_header")
 		s.Upload(s.clerk, imported, "a.xlsx", []byte("PK")).Code(422, "roster_unreadable")
-		if got := s.Get(s.clerk, all+draft).Want(200); got.Text("questions", 0, "label") != "您家同意改造吗" {
-			t.Errorf("a wrong sheet changed the draft: %s", got.Raw)
-		}
+		body := s.surveyFor("临江花园", object{"questions": edited.At("questions")})
+		draft := s.Post(s.clerk, staffAPI+"surveys", body).Want(201).Text("id")
 		s.Post(s.clerk, all+draft+"/publish", nil).Want(200)
-		s.Upload(s.clerk, imported, "a.xlsx", file).Code(409, "survey_not_draft")
 		again := s.Get(s.clerk, all+draft+"/questionnaire.xlsx").Want(200).Raw
 		if got := s.Upload(s.clerk, "/api/v1/staff/questionnaires", "a.xlsx", again).Want(200); got.Text("questions", 0,
 			"label") != "您家同意改造吗" {

@@ -1,8 +1,6 @@
 package journey
 
 import (
-	"bytes"
-	"mime/multipart"
 	"testing"
 	"time"
 
@@ -112,16 +110,7 @@ func TestAStaleDraftIncludesWhatIsFrozenWithIt(t *testing.T) {
 		bodies["surveys"]["motion_id"] = motion.Text("id")
 		survey, _ := create("surveys")
 		s.ifMatch(attached, "POST", path+"/publish", nil).Code(412, "draft_changed")
-
-		var form bytes.Buffer
-		w := multipart.NewWriter(&form)
-		part, err := w.CreateFormFile("file", "questions.xlsx")
-		apitest.Check(t, err)
-		_, err = part.Write(s.Get(s.clerk, survey+"/questionnaire.xlsx").Want(200).Raw)
-		apitest.Check(t, err)
-		apitest.Check(t, w.Close())
-		s.ifMatch(attached, "POST", survey+"/questionnaire", &form, "Content-Type",
-			w.FormDataContentType()).Code(412, "draft_changed")
+		s.ifMatch(attached, "PUT", survey, bodies["surveys"]).Code(412, "draft_changed")
 
 		path, notice := create("notices")
 		bodies["notices"]["file_ids"] = []string{s.paperPicture(t)}

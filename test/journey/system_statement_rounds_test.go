@@ -84,7 +84,6 @@ func (p *countedPhone) playVote(motion string) {
 	p.send("GET /motions/{id}/tally (sealed)", nil, motion)
 	p.read("/motions/{id}/ballots/{voter_id}/proof", motion, voter)
 	p.send("PUT /motions/{id}/evidence-request", object{"reason": "核对"}, motion)
-	p.send("POST /motions/{id}/evidence", object{"reason": "核对"}, motion)
 	p.read("/motions/{id}/evidence-request /motions/{id}/evidence.zip /motions/{id}/participation", motion)
 	p.read("/motions /motions?outcomes=true")
 }
@@ -282,11 +281,9 @@ func (p *countedPhone) playSingleEvents() {
 	p.as(second).send("DELETE /motions/{id}/ballots/{voter_id}/dispute", nil, motion, voter)
 
 	p.enterYes(motion, 0, nil)
-	voter, _ = homeOf(p.voters(motion)[0])
-	p.send("POST /motions/{id}/ballots/{voter_id}/denial", object{}, motion, voter)
+	p.deny(p.token, motion, 0).Want(201)
 	plan := p.Post(p.clerk, lifts, p.variant(nil)).Want(201).Text("id")
 	p.enterSigned(plan, 0, 1)
-	p.send("POST /lift-plans/{id}/agreement/{property_id}/denial", object{}, plan, p.home(0))
 	p.as(first).send("POST /me/entries/{entry_id}/denial", object{}, p.Get(first, ownEntries).Text("items", 0, "id"))
 	p.transfer(1, "", "戊")
 	p.as(first).send("GET /me/home (former owner)", nil).Has(motion)

@@ -87,10 +87,7 @@ func TestALatePaperNeedsItsLineOfTheReceiptLog(t *testing.T) {
 		if key.Fingerprint() != published.Text("fingerprint") {
 			t.Errorf("%s", published.Raw)
 		}
-		proof := s.Post(s.clerk, staff+"/evidence", map[string]any{"reason": "核对"})
-		if proof.Status != http.StatusOK {
-			proof = s.Get(s.clerk, staff+"/evidence.zip").Want(200)
-		}
+		proof := s.Get(s.clerk, staff+"/evidence.zip").Want(200)
 		bundle, err := evidence.Open(bytes.NewReader(proof.Raw), int64(len(proof.Raw)))
 		apitest.Check(t, err)
 		if report := bundle.Verify(key); !report.IsValid() {

@@ -133,7 +133,9 @@ func TestTheClockWaitsWithoutLimitForTimelyPapersThatAwaitTheirCheck(t *testing.
 		v.Get(v.community, staffAPI+"todo").Has("10 张纸质票等同事核对", `"overdue":1`)
 		v.Get(v.clerk, v.staff+"/result.pdf").Code(409, "motion_not_closed")
 
-		v.Post(v.colleague, v.staff+"/confirmations", fields{"voter_ids": v.voterIDs[2:]}).Want(200)
+		for _, voter := range v.voterIDs[2:] {
+			v.Post(v.colleague, v.staff+"/ballots/"+voter+"/confirm", nil).Want(200)
+		}
 		v.wantMatters(v.id)
 		v.Get(v.clerk, staffAPI+"todo").Lacks(`"open_matters"`)
 		v.wantStatusByClock("closed")

@@ -111,7 +111,8 @@ func TestPostingIsNoNextStepOncePapersAreIn(t *testing.T) {
 		d.wantChecklist(d.motion, "post_notice enter_papers")
 
 		d.wantMessage(owner, "ballot_entered", denialAdvice)
-		d.Post(owner, strings.Replace(d.ballotPath(0), "/staff", "", 1)+"/denial", object{}).Want(201)
+		_, home := homeOf(d.roll[0])
+		d.denyEntry(owner, home, d.motion).Want(201)
 		d.wantChecklist(d.motion, "post_notice enter_papers resolve_doubts!denial_open")
 		d.wantPollStep("collect_ballots", "录入征询表") // as on the board; the denial is a task of its own
 		d.Get(d.clerk, staffAPI+"todo").Want(200).Has(`"doubts"`)

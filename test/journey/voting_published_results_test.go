@@ -87,7 +87,6 @@ func TestTheBundleGoesToScrutineersAndToOwnersWhomTheStreetAnswered(t *testing.T
 		denied := func(status string) {
 			t.Helper()
 			s.Get(owner, path+"/evidence.zip").Code(403, "evidence_not_granted")
-			s.Post(owner, path+"/evidence", reason).Code(403, "evidence_not_granted")
 			if got := s.Get(owner, path+"/evidence-request").Want(200); got.Text("status") != status {
 				t.Errorf("want %s: %s", status, got.Raw)
 			}

@@ -92,11 +92,7 @@ func TestAPrintedPaperIsEnteredByItsCode(t *testing.T) {
 			t.Errorf("%s", waiting.Raw)
 		}
 		s.Get(colleague, "/api/v1/staff/motions/"+two+"/ballots/"+voter+"/scans/"+scan).Want(200)
-		batch := s.Post(colleague, "/api/v1/staff/motions/"+two+"/confirmations",
-			map[string]any{"voter_ids": []string{voter}}).Want(200)
-		if batch.Text("items", 0, "standing") != "counted" {
-			t.Errorf("%s", batch.Raw)
-		}
+		s.Post(colleague, "/api/v1/staff/motions/"+two+"/ballots/"+voter+"/confirm", nil).Want(200).Has(`"standing":"counted"`)
 	})
 }
 

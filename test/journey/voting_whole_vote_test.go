@@ -71,7 +71,7 @@ func TestFromAListInExcelToACheckedResult(t *testing.T) {
 			}
 		}
 		s.grantEvidence(mine, motion)
-		proof := s.Post(mine, path+"/evidence", map[string]any{"reason": "核对"}).Want(200)
+		proof := s.Get(mine, path+"/evidence.zip").Want(200)
 		report, err := evidencetest.Verify(bytes.NewReader(proof.Raw), int64(len(proof.Raw)), nil)
 		apitest.Check(t, err)
 		if !report.IsValid() || float64(report.Tally.Agree.Heads) != tally.Number("agree", "heads") {

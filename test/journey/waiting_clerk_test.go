@@ -91,7 +91,7 @@ func TestAnAcceptedAnswerWeighsAsAPaperAndIsNotShownToItsClerk(t *testing.T) {
 
 		w.Get(bound, "/api/v1/inbox").Has("有人用手机替您家答了")
 		w.Get(bound, "/api/v1/me/entries").Has(`"accepted":true`, `"says":"同意"`)
-		doubt := w.Post(bound, "/api/v1/"+w.ballotOf(w.poll, 1)+"/denial", object{}).Want(201).Text("id")
+		doubt := w.deny(bound, w.poll, 1).Want(201).Text("id")
 		strike := object{"outcome": "struck", "reason": "邻居答的"}
 		w.Post(w.clerk, doubtsPath+"/"+doubt+"/decide", strike).Want(202)
 		w.Post(w.second, doubtsPath+"/"+doubt+"/decide", strike).Want(200)

@@ -91,11 +91,18 @@ func isDeniable(a *act) bool {
 	return isEntered && a.isInEffect() && !a.isOverwritten() && !a.isDenied
 }
 
-func (a *act) denialPath() string {
-	if a.vote != nil {
-		return "/motions/" + a.vote.id + "/ballots/" + a.vote.roll[a.home].voter + "/denial"
+// findEntry returns the id under which an undenied paper is listed among its home's entries.
+func (w *world) findEntry(paper *act) string {
+	matter := paper.plan
+	if paper.vote != nil {
+		matter = paper.vote.id
 	}
-	return "/lift-plans/" + a.plan + "/agreement/" + a.home.id + "/denial"
+	entries := w.get(w.street, "/staff/properties/"+paper.home.id+"/entries").list("items")
+	i := slices.IndexFunc(entries, func(e object) bool {
+		return e.text("act") == paper.kind && e.text("motion_id")+e.text("lift_plan_id") == matter && e["decided_at"] == nil
+	})
+	w.require(i >= 0, "%+v is not among the entries %v", paper, entries)
+	return entries[i].text("id")
 }
 
 func (w *world) denyBeforeSeal() bool {
@@ -124,19 +131,21 @@ func (w *world) deny(fits func(*act) bool) bool {
 		return false
 	}
 	w.focus = paper.home
+	denial := "/entries/" + w.findEntry(paper) + "/denial"
 	on := paper.ownershipDay()
 	isDayOfSale := slices.ContainsFunc(paper.home.formerOwners, func(p *person) bool { return p.soldOn == on })
 	for _, a := range w.accounts {
 		if a.home != paper.home || a.person == nil || isDayOfSale || !a.standsFor([]*person{a.person}) {
 			continue
 		}
-		denied := w.try(a.token, "POST "+paper.denialPath(), object{})
+		denied := w.try(a.token, "POST /me"+denial, object{})
 		w.require(denied.isOK() == a.person.ownedOn(on), "%+v denies %+v: %s", a.person, paper, denied)
 		paper.isDenied = paper.isDenied || denied.isOK()
 	}
 	for _, p := range paper.home.listEverOwners() {
 		if !paper.isDenied && p.ownedOn(on) { // on the day of a sale, one of the two sides
-			paper.isDenied = w.try(w.clerk(paper.home.estate), "POST /staff"+paper.denialPath(), object{"name": p.name}).isOK()
+			atCounter := "POST /staff/properties/" + paper.home.id + denial
+			paper.isDenied = w.try(w.clerk(paper.home.estate), atCounter, object{"name": p.name}).isOK()
 		}
 	}
 	w.require(paper.isDenied, "nobody could deny %+v", paper)

@@ -17,12 +17,9 @@ type counterDenial struct {
 type receipt = api.Body[doubts.DoubtState]
 
 func (h *handlers) registerDenials(a *api.API) {
-	route := func(path, what string) api.RouteOn[*doubts.Target] {
-		return doubtbody.OnTarget(h.Doubts, staff.PostRoute(path+"/denial", tag, "record that an owner denies "+what, right))
-	}
-	api.HandleOn(a, route("/motions/{id}/ballots/{voter_id}", "a paper ballot"), h.denyBallot)
-	api.HandleOn(a, route("/lift-plans/{id}/agreement/{property_id}", "a lift signature"), h.denyAgreement)
-	api.HandleOn(a, route("/properties/{id}/entries/{entry_id}", "an entry"), h.denyEntry)
+	deny := staff.PostRoute("/properties/{id}/entries/{entry_id}/denial", tag, "record that an owner denies an entry",
+		right)
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, deny), h.denyEntry)
 	list := staff.GetRoute("/properties/{id}/entries", tag, "list everything that staff entered in a home's name", right)
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, list), h.listEntries)
 }
@@ -33,29 +30,11 @@ func (h *handlers) listEntries(ctx context.Context, t *doubts.Target, _ *struct 
 	return api.AnswerAll(h.Doubts.ListEntered(ctx, t))
 }
 
-func (h *handlers) denyBallot(ctx context.Context, t *doubts.Target, in *struct {
-	doubtbody.BallotPath
-	Body counterDenial
-}) (*receipt, error) {
-	return h.deny(ctx, t, in.Body)
-}
-
-func (h *handlers) denyAgreement(ctx context.Context, t *doubts.Target, in *struct {
-	doubtbody.AgreementPath
-	Body counterDenial
-}) (*receipt, error) {
-	return h.deny(ctx, t, in.Body)
-}
-
 func (h *handlers) denyEntry(ctx context.Context, t *doubts.Target, in *struct {
 	ID      string `path:"id"`
 	EntryID string `path:"entry_id"`
 	Body    counterDenial
 }) (*receipt, error) {
-	return h.deny(ctx, t, in.Body)
-}
-
-func (h *handlers) deny(ctx context.Context, t *doubts.Target, body counterDenial) (*receipt, error) {
-	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, doubts.Denial(body))
+	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, doubts.Denial(in.Body))
 	return api.Answer(stored), err
 }

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"io"
 	"strings"
 
 	"gongdi/api"
@@ -16,48 +15,22 @@ import (
 
 func (h *handlers) registerCalendar(a *api.API) {
 	const tag = "日历"
-	api.Handle(a, staff.GetRoute("/calendar/working-days", tag,
-		"the date after a number of working days; the first day is not counted", model.ReadCalendar), h.workingDays)
 	api.Handle(a, staff.GetRoute("/calendar/publicity-end", tag,
 		"the last day of a publicity period counted in calendar days", model.ReadCalendar), h.publicityEnd)
 	api.Handle(a, staff.GetRoute("/calendar/holidays", tag,
 		"a year's holidays and working weekend days; only the statutory holidays until its notice is imported",
 		model.ReadCalendar), h.listHolidays)
-	upload := staff.PostRoute("/calendar/holidays", tag,
-		"import the State Council's holiday notice from a text or JSON file; in effect at once", model.EditCalendar)
-	upload.MaxBody = 2 << 20
-	api.Handle(a, upload, h.uploadHolidays)
 	api.Handle(a, staff.PostRoute("/calendar/notices", tag,
 		"import the State Council's holiday notice from pasted text; in effect at once", model.EditCalendar), h.pasteHolidays)
 }
 
-// PeriodQuery holds the start date and the length in days of a period whose last day is requested.
-type PeriodQuery struct {
+func (h *handlers) publicityEnd(ctx context.Context, in *struct {
 	From string `query:"from" required:"true" format:"date"`
 	Days int    `query:"days" required:"true" minimum:"1" maximum:"366"`
-}
-
-func (r PeriodQuery) startDate() (quantity.Date, error) {
-	from, err := quantity.ParseDate(r.From)
+}) (*api.Body[term.End], error) {
+	from, err := quantity.ParseDate(in.From)
 	if err != nil || from < "2000-01-01" || from > "2100-01-01" {
-		return "", fault.InvalidField("query.from", "应为日期，如 2026-09-18")
-	}
-	return from, nil
-}
-
-func (h *handlers) workingDays(ctx context.Context, in *PeriodQuery) (*api.Body[term.End], error) {
-	from, err := in.startDate()
-	if err != nil {
-		return nil, err
-	}
-	end, err := h.Calendar.WorkingDays(ctx, from, in.Days)
-	return api.Answer(end), err
-}
-
-func (h *handlers) publicityEnd(ctx context.Context, in *PeriodQuery) (*api.Body[term.End], error) {
-	from, err := in.startDate()
-	if err != nil {
-		return nil, err
+		return nil, fault.InvalidField("query.from", "应为日期，如 2026-09-18")
 	}
 	end, err := h.Calendar.PublicityEnd(ctx, from, in.Days)
 	return api.Answer(end), err
@@ -107,31 +80,16 @@ type holidayChangeBody struct {
 	Removed []holidayBody `json:"removed"`
 }
 
-func (h *handlers) uploadHolidays(ctx context.Context, in *struct {
-	api.Upload
-	DryRun bool `query:"dry_run" doc:"returns the changes without applying them"`
-}) (*api.Body[holidayChangeBody], error) {
-	notice, err := in.Reader()
-	if err != nil {
-		return nil, err
-	}
-	return h.publishHolidays(ctx, notice, in.DryRun)
-}
-
 func (h *handlers) pasteHolidays(ctx context.Context, in *struct {
 	DryRun bool `query:"dry_run" doc:"returns the changes without applying them"`
 	Body   struct {
 		Text string `json:"text" minLength:"1" maxLength:"20000" doc:"the full text of the State Council's holiday notice, from its title to its end"`
 	}
 }) (*api.Body[holidayChangeBody], error) {
-	return h.publishHolidays(ctx, strings.NewReader(in.Body.Text), in.DryRun)
-}
-
-func (h *handlers) publishHolidays(ctx context.Context, notice io.Reader,
-	dryRun bool) (*api.Body[holidayChangeBody], error) {
+	notice := strings.NewReader(in.Body.Text)
 	var change calendar.Change
 	var err error
-	if dryRun {
+	if in.DryRun {
 		change, err = h.Calendar.Check(ctx, notice)
 	} else {
 		change, err = h.Calendar.Publish(ctx, api.Caller(ctx), notice)

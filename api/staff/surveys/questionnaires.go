@@ -16,22 +16,16 @@ import (
 const largestQuestionnaire = 2 << 20
 
 func (h *handlers) registerQuestionnaires(a *api.API) {
-	large := func(r api.Route) api.Route {
-		r.MaxBody = largestQuestionnaire
-		return r
-	}
 	api.Handle(a, staff.GetRoute("/survey-templates/questionnaire.xlsx", staff.SurveysTag,
 		"a questionnaire template, as a workbook to edit", model.ReadSurveys), h.templateBook)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.xlsx", staff.SurveysTag,
 		"a survey's questions, as a workbook to edit", model.ReadSurveys)), h.questionnaireBook)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/questionnaire.pdf", staff.SurveysTag,
 		"the blank questionnaire, to hand out", model.ReadSurveys)), h.printBlank)
-	api.Handle(a, h.onSurvey(large(staff.PostRoute("/surveys/{id}/questionnaire", staff.SurveysTag,
-		"replace a draft's questions with those of a workbook; if a cell is wrong, nothing is stored", model.WriteSurveys))),
-		h.importQuestionnaire)
-	api.Handle(a, large(staff.PostRoute("/questionnaires", staff.SurveysTag,
-		"read the questions of a workbook, and store nothing",
-		model.WriteSurveys)), h.readQuestionnaire)
+	read := staff.PostRoute("/questionnaires", staff.SurveysTag, "read the questions of a workbook, and store nothing",
+		model.WriteSurveys)
+	read.MaxBody = largestQuestionnaire
+	api.Handle(a, read, h.readQuestionnaire)
 }
 
 func (h *handlers) workbookOf(ctx context.Context, questions []opinion.Question) (*api.File, error) {
@@ -64,30 +58,6 @@ func (h *handlers) questionnaireBook(ctx context.Context, survey *model.Survey, 
 func (h *handlers) printBlank(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "questionnaire.pdf",
 		func(w io.Writer) error { return h.Surveys.PrintBlank(ctx, api.Caller(ctx), survey, w) })
-}
-
-type importedSurvey struct {
-	surveybody.OpenedSurvey
-	Warnings []surveys.SheetWarning `json:"warnings" doc:"warnings about workbook content that was not imported as written"`
-}
-
-func (h *handlers) importQuestionnaire(ctx context.Context, in *struct {
-	SurveyPath
-	api.Upload
-}) (*api.Body[importedSurvey], error) {
-	content, size, _, err := in.Content()
-	if err != nil {
-		return nil, err
-	}
-	v, warnings, err := h.Surveys.Import(ctx, api.Caller(ctx), in.ID, content, size)
-	if err != nil {
-		return nil, err
-	}
-	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
-	for _, w := range surveybody.ListWarnings(v, whole.Questions) {
-		warnings = append(warnings, surveys.SheetWarning{Location: "改造意愿题", Message: w.Message})
-	}
-	return api.Answer(importedSurvey{whole, warnings}), err
 }
 
 type questionsBody struct {

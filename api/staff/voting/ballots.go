@@ -21,10 +21,6 @@ func (h *handlers) registerBallots(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}/voters", tag,
 		"list the voters and whether each took part, without their choices", model.ReadVoters)), h.listVoters)
-	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/visits", tag,
-		"count the doors left to visit, by building and stairwell",
-		model.ReadVoters)),
-		h.listDoorVisits)
 	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag,
 		"enter a voter's signed paper ballot", model.EnterPaper)), h.enterPaper)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}", tag,
@@ -82,11 +78,6 @@ func newVoterBody(d doors.Door) voterBody {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
 	}
 	return body
-}
-
-func (h *handlers) listDoorVisits(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[api.List[doors.StairwellProgress]], error) {
-	return api.AnswerAll(h.Voting.Doors.CountLeft(ctx, api.Caller(ctx), m))
 }
 
 type paperBody struct {

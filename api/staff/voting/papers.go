@@ -28,8 +28,6 @@ func (h *handlers) registerPapers(a *api.API) {
 		h.retractPaper)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/papers", tag, "the papers that wait for their second check",
 		model.CheckPaper)), h.papersToCheck)
-	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/confirmations", tag,
-		"confirm several paper ballots that other people entered", model.CheckPaper)), h.checkPapers)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}/scans/{file_id}", tag,
 		"a scan of a voter's paper",
 		model.CheckPaper)), h.showScan)
@@ -99,17 +97,6 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 		body.Own = p.StaffID == api.Caller(ctx).ID
 		return body
 	})), nil
-}
-
-func (h *handlers) checkPapers(ctx context.Context, in *struct {
-	MotionPath
-	Body votebody.Confirmations
-}) (*api.Body[api.List[votebody.Checked]], error) {
-	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(votebody.CheckedOf(checked)), nil
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {

@@ -63,6 +63,6 @@ func (h *handlers) writeWorkbook(ctx context.Context, in *MotionPath) (*api.File
 
 func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
 	return api.NewDownload("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
-		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), in.ID, "", w)
+		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), in.ID, w)
 	})
 }

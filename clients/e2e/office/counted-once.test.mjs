@@ -30,7 +30,9 @@ async function passNarrowly({ id }) {
 
 async function strike(estate, paper) {
   const { token } = await residentOf(estate.homes[3].id)
-  const { id } = await ask('POST', paper + '/denial', {}, token)
+  const { items } = await ask('GET', '/me/entries', undefined, token)
+  const entry = items.find((item) => paper === `/motions/${item.motion_id}/ballots/${item.voter_id}`)
+  const { id } = await ask('POST', `/me/entries/${entry.id}/denial`, {}, token)
   for (const role of ['street', 'community'])
     await call(await logIn(role), 'POST', `/doubts/${id}/decide`, { outcome: 'struck', reason: '笔迹不符' })
 }

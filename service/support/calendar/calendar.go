@@ -59,12 +59,6 @@ func Load(tx *gorm.DB, from quantity.Date) (term.Calendar, error) {
 	return term.NewCalendar(notices), nil
 }
 
-// WorkingDays returns the last of n working days after the given day.
-func (s *Service) WorkingDays(ctx context.Context, from quantity.Date, n int) (term.End, error) {
-	c, err := Load(s.DB.Read(ctx), from)
-	return c.WorkingDays(from, n), err
-}
-
 // PublicityEnd returns the last day of a publicity period (公示) that begins on the given day.
 func (s *Service) PublicityEnd(ctx context.Context, from quantity.Date, days int) (term.End, error) {
 	c, err := Load(s.DB.Read(ctx), from)

@@ -246,8 +246,8 @@ func TestAYearsNoticeTakesEffectAtOnceAndSaysWhatChanges(t *testing.T) {
 			recomputed != 1 {
 			t.Errorf("%+v %v, %d", change, err, recomputed)
 		}
-		if got, err := s.WorkingDays(t.Context(), "2026-12-30", 5); err != nil || got.Date != "2027-01-08" ||
-			got.Provisional {
+		loaded, err := calendar.Load(s.DB.Read(t.Context()), "2026-12-30")
+		if got := loaded.WorkingDays("2026-12-30", 5); err != nil || got.Date != "2027-01-08" || got.Provisional {
 			t.Errorf("%+v %v", got, err)
 		}
 		change, err = s.Publish(t.Context(), street, strings.NewReader("\ufeff"+

@@ -208,35 +208,6 @@ func ParticipationOf(v *model.RollVoter) Participation {
 	return Participation(v.Channel)
 }
 
-// StairwellProgress counts, for one stairwell, all voters and those still to be visited.
-type StairwellProgress struct {
-	Building string `json:"building"`
-	Unit     string `json:"unit"`
-	Doors    int64  `json:"doors"`
-	Left     int64  `json:"left"`
-}
-
-const visits = `SELECT building, unit, COUNT(*) AS doors, SUM(CASE WHEN ` + ToVisit + " THEN 1 ELSE 0 END) AS `left`" +
-	`
-FROM roll_voters v WHERE motion_id = ? GROUP BY building, unit ORDER BY MIN(position)`
-
-// CountLeft counts the voters still to be visited by building and stairwell, in door-to-door order. It covers only the
-// buildings that the caller may see.
-func (s *Service) CountLeft(ctx context.Context, caller model.Caller, m *model.Motion) ([]StairwellProgress, error) {
-	buildings, err := s.GridBuildings(ctx, caller, m)
-	if err != nil {
-		return nil, err
-	}
-	var rows []StairwellProgress
-	if err := s.DB.Read(ctx).Raw(visits, m.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("sum the doors of motion %s: %w", m.ID, err)
-	}
-	if buildings != nil {
-		rows = slices.DeleteFunc(rows, func(v StairwellProgress) bool { return !slices.Contains(buildings, v.Building) })
-	}
-	return rows, nil
-}
-
 // OfficeWork counts what awaits staff in a running motion, such as paper ballots to check, conflicts and disputes.
 type OfficeWork struct {
 	Bindings, Papers, Conflicts, Disputes, Corrections int64

@@ -50,12 +50,5 @@ func TestDoorsAreListedInWalkingOrderWithWhoTookPartAndNeverWhat(t *testing.T) {
 				t.Errorf("%+v: %q of %d", c.ask, got, total)
 			}
 		}
-		visits, err := o.Doors.CountLeft(o.Ctx, Clerk, b.Motion)
-		o.Must(err)
-		want := []doors.StairwellProgress{{Building: "1栋", Unit: "1单元", Doors: 1}, {Building: "1栋", Unit: "2单元", Doors: 1},
-			{Building: "2栋", Unit: "1单元", Doors: 1}, {Building: "10栋", Unit: "1单元", Doors: 3, Left: 2}}
-		if !slices.Equal(visits, want) {
-			t.Errorf("visits %+v", visits)
-		}
 	})
 }

@@ -188,7 +188,7 @@ func TestServiceStaysOutOfTheBundle(t *testing.T) {
 		announce(b)
 		b.Finish()
 		var file bytes.Buffer
-		o.Must(o.WriteEvidenceBundle(o.Ctx, Clerk, b.Motion.ID, "", &file))
+		o.Must(o.WriteEvidenceBundle(o.Ctx, Clerk, b.Motion.ID, &file))
 		bundle, err := zip.NewReader(bytes.NewReader(file.Bytes()), int64(file.Len()))
 		o.Must(err)
 		var names []string

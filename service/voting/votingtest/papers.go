@@ -116,7 +116,7 @@ func (b *Meeting) WantMatters(want ...string) {
 func (b *Meeting) WantValidBundle() {
 	b.T.Helper()
 	var zip bytes.Buffer
-	b.Must(b.WriteEvidenceBundle(b.Ctx, Street, b.Motion.ID, "复核", &zip))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Street, b.Motion.ID, &zip))
 	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
 	if !report.IsValid() {

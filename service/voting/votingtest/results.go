@@ -138,7 +138,7 @@ func (b *Meeting) Result() model.Result {
 func (b *Meeting) ReadBundle() *evidence.Bundle {
 	b.T.Helper()
 	var file bytes.Buffer
-	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, "", &file))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, &file))
 	opened, err := evidence.Open(bytes.NewReader(file.Bytes()), int64(file.Len()))
 	b.Must(err)
 	if report := opened.Verify(b.Key.Public()); !report.IsValid() {

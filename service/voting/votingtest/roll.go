@@ -52,7 +52,7 @@ func (b *Meeting) Correct(places ...string) roll.CorrectionView {
 func (b *Meeting) ProvenAs(uncorrected vote.Outcome) {
 	b.T.Helper()
 	var zip bytes.Buffer
-	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, "复核", &zip))
+	b.Must(b.WriteEvidenceBundle(b.Ctx, Clerk, b.Motion.ID, &zip))
 	report, err := evidencetest.Verify(bytes.NewReader(zip.Bytes()), int64(zip.Len()), b.Key.Public())
 	b.Must(err)
 	if !report.IsValid() {
