@@ -182,7 +182,7 @@ test('a closed poll and its row on the board lead to the list instead of the res
   await page.getByRole('dialog').getByRole('button', { name: '出结果' }).click()
   await page.getByText('手机作答，社区核对 1 户。').waitFor()
   await inspect(page, 'waiting-result')
-  await at('community', short.path + '/receipts')
+  await at('community', short.path + '?tab=receipts')
   await page.getByText('暂无登记。').waitFor() // the line that accepting wrote is no paper's
 })
 
