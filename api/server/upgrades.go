@@ -41,6 +41,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 19, Name: "find the cases whose words ask for secrecy", Run: s.Complaints.BackfillSecrets},
 		{Number: 20, Name: "date the values of the project ledger", Run: s.Projects.BackfillReadings},
 		{Number: 21, Name: "mark the remarks of recent surveys as unread", Run: s.Surveys.BackfillUnread},
+		{Number: 22, Name: "give drafts their working days for counting", Run: s.Voting.BackfillCountingDays},
 	}}
 }
 

@@ -141,7 +141,7 @@ func TestAChangedMotionIsNotCoveredByTheOfficesNextStep(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.SixOwners(vote.Agree)
 		o.Exec("UPDATE motions SET title = '别的事' WHERE id = ?", b.Motion.ID)
-		_, err := o.Extend(o.Ctx, Street, b.Motion.ID, b.Motion.ClosesAt.Add(Day), "下雨", false)
+		_, err := o.Extend(o.Ctx, Street, b.Motion.ID, b.Motion.ClosesAt.Add(Day), "下雨")
 		o.Refuses(err, motion.ErrEvidenceBroken, "")
 		b.WantBroken()
 		report, err := o.ReportHold(o.Ctx, b.Motion.ID)

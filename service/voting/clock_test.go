@@ -86,7 +86,7 @@ func TestAnExtensionMovesTheCloseAndTheEndOfCounting(t *testing.T) {
 		b := o.Announced(o.Build(Flats(2)...))
 		closes, until := b.Motion.ClosesAt, b.Motion.CountUntil
 		extend := func(to time.Time) error {
-			_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, to, "参与不足", false)
+			_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, to, "参与不足")
 			return err
 		}
 		o.Refuses(extend(closes), fault.ErrInvalid, "body.closes_at")

@@ -2,13 +2,16 @@ package voting
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/calendar"
+	"gongdi/service/voting/motion"
 )
 
 // Defaults for the counting period after voting closes: its length in working days for a willingness poll and for an
@@ -18,14 +21,6 @@ const (
 	voteCountingDays = 3
 	officeCloses     = 18 * time.Hour
 )
-
-// ProposeCountUntil returns the proposed end of counting, a fixed number of working days after voting closes. It is
-// never earlier than the motion's current CountUntil or the end given by the CountingDays setting.
-func (s *Service) ProposeCountUntil(ctx context.Context, m *model.Motion) (time.Time, error) {
-	proposed := *m
-	err := s.allowWorkingDays(s.DB.Read(ctx), &proposed)
-	return proposed.CountUntil, err
-}
 
 // allowWorkingDays extends m.CountUntil, the deadline for counting ballots, to a fixed number of working days after
 // voting closes, or to the end given by the CountingDays setting if that is later. It never shortens the deadline. The
@@ -49,4 +44,27 @@ func (s *Service) allowWorkingDays(db *gorm.DB, m *model.Motion) error {
 		}
 	}
 	return nil
+}
+
+// BackfillCountingDays gives the usual working days for counting to the drafts that an earlier release stored with its
+// default, which was the CountingDays setting alone.
+func (s *Service) BackfillCountingDays(ctx context.Context) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		var drafts []*model.Motion
+		if err := tx.Raw("SELECT * FROM motions WHERE stage = 'draft'").Scan(&drafts).Error; err != nil {
+			return fmt.Errorf("find the drafts: %w", err)
+		}
+		for _, m := range drafts {
+			if !m.CountUntil.Equal(m.ClosesAt.AddDate(0, 0, s.Terms.CountingDays)) {
+				continue
+			}
+			if err := s.allowWorkingDays(tx, m); err != nil {
+				return err
+			}
+			if err := motion.Save(tx, m); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }

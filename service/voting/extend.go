@@ -17,8 +17,8 @@ import (
 	"gongdi/service/voting/motion"
 )
 
-// Extend postpones the close of voting (延期), and moves the end of counting with it. If inWorkingDays is true, counting
-// lasts at least the usual number of working days after the new close (see ProposeCountUntil).
+// Extend postpones the close of voting (延期), and moves the end of counting with it. Counting lasts at least the usual
+// number of working days after the new close.
 //
 // A vote can be extended while it is scheduled or open. A willingness poll (意愿征询) that missed its quorum can also be
 // extended after voting has closed, as long as it is still being counted.
@@ -26,7 +26,7 @@ import (
 // A vote whose final result is on hold (暂缓封存) can be extended before or after the close, but only by the street office.
 // Doing so lifts the hold. Extend refuses if the hold is there because an owner denies having cast a ballot (否认).
 func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, closesAt time.Time,
-	reason string, inWorkingDays bool) (*model.Motion, error) {
+	reason string) (*model.Motion, error) {
 	closesAt = store.Millisecond(closesAt)
 	if !closesAt.Before(latest) {
 		return nil, fault.InvalidField("body.closes_at", "年份不对")
@@ -45,10 +45,8 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		m.PostponedFrom = nil
 		m.Ticks = m.Ticks.With(way.EnterPapers, nil) // Papers can be handed in again.
 		m.SetHold(nil)
-		if inWorkingDays {
-			if err := s.allowWorkingDays(tx, m); err != nil {
-				return err
-			}
+		if err := s.allowWorkingDays(tx, m); err != nil {
+			return err
 		}
 		if err := errors.Join(motion.Save(tx, m), s.UpdateQuestionnaire(tx, m)); err != nil {
 			return err

@@ -115,11 +115,11 @@ func TestAVoteThatClosedDuringAnOutageCanBeExtended(t *testing.T) {
 		}
 		b.Enter("1-1-5", vote.Agree) // without a line of the receipt log
 		until := o.Time.Now().Add(2 * Day)
-		_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, until, "停电", false)
+		_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, until, "停电")
 		o.Refuses(err, voting.ErrHoldByStreet, "")
-		_, err = o.Extend(o.Ctx, Street, b.Motion.ID, b.Motion.CountUntil, "停电", false)
+		_, err = o.Extend(o.Ctx, Street, b.Motion.ID, b.Motion.CountUntil, "停电")
 		o.Refuses(err, fault.InvalidField("", ""), "body.closes_at")
-		m, err := o.Extend(o.Ctx, Street, b.Motion.ID, until, "机房停电", false)
+		m, err := o.Extend(o.Ctx, Street, b.Motion.ID, until, "机房停电")
 		if err != nil || m.Hold() != nil || m.StatusAt(o.Time.Now()) != model.StatusOpen {
 			t.Fatalf("%+v, %v", m, err)
 		}

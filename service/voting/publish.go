@@ -62,13 +62,6 @@ type Publication struct {
 // Publish freezes the voter roll and publishes the motion (发布). The motion becomes scheduled, or open if its opening
 // time has passed.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
-	return s.PublishWithCountingDays(ctx, caller, id, false)
-}
-
-// PublishWithCountingDays is like Publish. If inWorkingDays is true, it first moves the end of counting to the time
-// that ProposeCountUntil returns.
-func (s *Service) PublishWithCountingDays(ctx context.Context, caller model.Caller, id string,
-	inWorkingDays bool) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {
 		m, err := s.LockMotion(tx, id)
 		if err != nil {
@@ -76,11 +69,6 @@ func (s *Service) PublishWithCountingDays(ctx context.Context, caller model.Call
 		}
 		if m.Stage != model.StageDraft {
 			return Publication{}, motion.ErrNotDraft
-		}
-		if inWorkingDays {
-			if err := s.allowWorkingDays(tx, m); err != nil {
-				return Publication{}, err
-			}
 		}
 		r, err := roll.BuildFromRegistry(tx, s.Vault, m)
 		if err != nil {

@@ -172,7 +172,7 @@ func TestARollOfManyHomesIsFrozenInWalkingOrder(t *testing.T) {
 func TestWhatTheOfficeDoesToAMotionIsOnRecord(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(1)...))
-		_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, b.Motion.ClosesAt.Add(Day), "下雨", false)
+		_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, b.Motion.ClosesAt.Add(Day), "下雨")
 		o.Must(err)
 		b.Enter("1-1-1", vote.Agree)
 		_, err = o.Seal(o.Ctx, Street, b.Motion.ID, "全部已投")

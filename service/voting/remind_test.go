@@ -42,7 +42,7 @@ func TestResidentsAreRemindedOnceEachAndOnlyWhoHasNotVoted(t *testing.T) {
 		remind()
 		expect("two days left", "motion_closing_48h", map[string]int64{"甲": 0, "乙": 0, "owner of 1-1-2": 1})
 		later := b.Motion.ClosesAt.Add(72 * time.Hour)
-		_, err := o.Extend(o.Ctx, Street, b.Motion.ID, later, "下雨", false)
+		_, err := o.Extend(o.Ctx, Street, b.Motion.ID, later, "下雨")
 		o.Must(err)
 		o.Time.Set(later.Add(-48 * time.Hour))
 		remind()

@@ -23,13 +23,13 @@ func TestCountingInWorkingDaysSkipsWeekendsAndHolidays(t *testing.T) {
 			{"name":"国庆节","date":"2027-10-05","isOffDay":true},{"name":"国庆节","date":"2027-10-06","isOffDay":true},
 			{"name":"国庆节","date":"2027-10-07","isOffDay":true},{"name":"国庆节","date":"2027-10-09","isOffDay":false}]}`,
 		}).Want(200)
-		for _, c := range []struct{ kind, closes, own, query, want string }{
-			{"willingness", "2026-11-06T18", "", "", "2026-11-09T18"},
-			{"willingness", "2026-11-06T18", "", "true", "2026-11-20T18"},
-			{"ordinary", "2026-11-06T09", "", "true", "2026-11-11T18"},
-			{"ordinary", "2026-11-06T18", "2026-12-01T18", "true", "2026-12-01T18"},
-			{"willingness", "2027-09-30T18", "", "true", "2027-10-20T18"},
-			{"ordinary", "2027-09-30T18", "", "true", "2027-10-11T18"},
+		for _, c := range []struct{ kind, closes, own, want string }{
+			{"willingness", "2026-11-06T18", "", "2026-11-20T18"},
+			{"ordinary", "2026-11-06T09", "", "2026-11-11T18"},
+			{"ordinary", "2026-11-06T18", "2026-12-01T18", "2026-12-01T18"},
+			{"willingness", "2026-11-06T18", "2026-11-09T18", "2026-11-09T18"},
+			{"willingness", "2027-09-30T18", "", "2027-10-20T18"},
+			{"ordinary", "2027-09-30T18", "", "2027-10-11T18"},
 		} {
 			draft := object{"scope": object{"type": "estate", "id": d.estates[pollEstate]}, "kind": c.kind, "title": "议题",
 				"text": "是否同意？", "opens_at": d.Now(), "closes_at": c.closes + ":00:00+08:00"}
@@ -37,19 +37,30 @@ func TestCountingInWorkingDaysSkipsWeekendsAndHolidays(t *testing.T) {
 				draft["count_until"] = c.own + ":00:00+08:00"
 			}
 			path := staffMotion(d.Post(d.clerk, staffAPI+"motions", draft).Want(201).Text("id"))
-			publish := path + "/publish"
-			if c.query != "" {
-				publish += "?count_working_days=true"
-				d.wantText(d.Get(d.clerk, path+"/preflight").Text("proposed_count_until"), c.want+":00:00+08:00")
-			}
-			d.wantCountUntil(d.Post(d.clerk, publish, nil), c.want+":00:00")
+			d.wantCountUntil(d.Get(d.clerk, path), c.want+":00:00")
+			d.wantCountUntil(d.Post(d.clerk, path+"/publish", nil), c.want+":00:00")
 		}
 
 		extension := object{"closes_at": "2027-09-30T18:00:00+08:00", "reason": "参与不足"}
-		d.wantCountUntil(d.Post(d.clerk, d.path+"/extend?count_working_days=true", extension), "2027-10-20T18:00:00")
+		d.wantCountUntil(d.Post(d.clerk, d.path+"/extend", extension), "2027-10-20T18:00:00")
 		d.Voting.Terms.CountingDays = 30
 		extension["closes_at"] = "2027-11-01T18:00:00+08:00"
-		d.wantCountUntil(d.Post(d.clerk, d.path+"/extend?count_working_days=true", extension), "2027-12-01T18:00:00")
+		d.wantCountUntil(d.Post(d.clerk, d.path+"/extend", extension), "2027-12-01T18:00:00")
+	})
+}
+
+func TestADraftOfAnEarlierReleaseGetsItsWorkingDays(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		d := openPoll(t, h, nil)
+		published := d.Get(d.clerk, d.path).Want(200).Text("count_until")
+		for stored, want := range map[string]string{"2026-11-09T18": "2026-11-20T18", "2026-11-08T18": "2026-11-08T18"} {
+			terms := object{"closes_at": "2026-11-06T18:00:00+08:00", "count_until": stored + ":00:00+08:00"}
+			id := d.Post(d.clerk, staffAPI+"motions", d.motionFor(pollEstate, terms)).Want(201).Text("id")
+			apitest.Check(t, d.Voting.BackfillCountingDays(t.Context()))
+			d.wantCountUntil(d.Get(d.clerk, staffMotion(id)), want+":00:00")
+		}
+		d.wantText(d.Get(d.clerk, d.path).Text("count_until"), published)
 	})
 }
 

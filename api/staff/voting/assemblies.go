@@ -75,7 +75,7 @@ type assemblyDraftBody struct {
 	BallotBox   string              `json:"ballot_box,omitempty" maxLength:"200"`
 	OpensAt     time.Time           `json:"opens_at"`
 	ClosesAt    time.Time           `json:"closes_at"`
-	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"the end of counting; defaults to closes_at plus the server's configured counting days (normally three)"`
+	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"the end of counting; defaults to three working days after closes_at, and at least the server's configured counting days"`
 	LiveTally   model.LiveTally     `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck    `json:"paper_check,omitempty" enum:"@paper_check"`
 	DoorList    bool                `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by which channel"`

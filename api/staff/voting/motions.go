@@ -130,7 +130,7 @@ type draftBody struct {
 	Summary     string           `json:"summary,omitempty" maxLength:"300" doc:"a short summary of the motion: what is to be done, what it costs and when"`
 	OpensAt     time.Time        `json:"opens_at"`
 	ClosesAt    time.Time        `json:"closes_at"`
-	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"the end of counting; defaults to closes_at plus the server's configured counting days (normally three)"`
+	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"the end of counting; defaults to ten working days after a poll closes, or three after an owners' vote, and at least the server's configured counting days"`
 	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
 	DoorList    bool             `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by which channel"`
@@ -315,7 +315,7 @@ type preflightBody struct {
 
 	TextClose *notices.TextClose `json:"text_deadline,omitempty" doc:"with the warning deadline_differs: the deadline that the draft's text states"`
 
-	CountUntil time.Time `json:"proposed_count_until" doc:"the count_until that publishing with count_working_days would set"`
+	CountUntil time.Time `json:"proposed_count_until" doc:"the draft's count_until"`
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
@@ -328,18 +328,13 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	if err != nil {
 		return nil, err
 	}
-	countUntil, err := h.Voting.ProposeCountUntil(ctx, m)
-	if err != nil {
-		return nil, err
-	}
 	found.Warnings = append(found.Warnings, reachable.ListWarnings()...)
 	return api.Answer(preflightBody{
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
 		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
 		Questions: found.Questions, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
-		TextClose:  found.TextClose,
-		CountUntil: countUntil,
+		TextClose: found.TextClose, CountUntil: m.CountUntil,
 	}), nil
 }
 
@@ -348,17 +343,8 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-// CountingQuery is the query parameter that asks for a vote's counting deadline to be calculated in working days after
-// the end of voting.
-type CountingQuery struct {
-	InWorkingDays bool `query:"count_working_days" doc:"makes counting last at least ten working days after a poll closes, or three after an owners' vote, and at least the server's configured counting days"`
-}
-
-func (h *handlers) publishMotion(ctx context.Context, in *struct {
-	MotionPath
-	CountingQuery
-}) (*api.Body[publishedBody], error) {
-	p, err := h.Voting.PublishWithCountingDays(ctx, api.Caller(ctx), in.ID, in.InWorkingDays)
+func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body[publishedBody], error) {
+	p, err := h.Voting.Publish(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -368,14 +354,12 @@ func (h *handlers) publishMotion(ctx context.Context, in *struct {
 
 func (h *handlers) extendMotion(ctx context.Context, in *struct {
 	MotionPath
-	CountingQuery
 	Body struct {
 		ClosesAt time.Time `json:"closes_at"`
 		Reason   string    `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }) (*api.Body[MotionBody], error) {
-	return h.answerWithMotion(ctx)(
-		h.Voting.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason, in.InWorkingDays))
+	return h.answerWithMotion(ctx)(h.Voting.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason))
 }
 
 func (h *handlers) closeMotion(ctx context.Context, in *struct {

@@ -80,14 +80,8 @@ func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *MotionPa
 
 func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struct {
 	MotionPath
-	CountingQuery
 	Notice bool `query:"notice" doc:"returns the notice of the vote instead of the specimen ballot"`
-}) (_ *api.File, err error) {
-	if in.InWorkingDays && m.Stage == model.StageDraft {
-		if m.CountUntil, err = h.Voting.ProposeCountUntil(ctx, m); err != nil {
-			return nil, err
-		}
-	}
+}) (*api.File, error) {
 	return api.NewDownload("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
 		if in.Notice {
 			return h.Voting.PreviewNotice(ctx, m, w)

@@ -338,7 +338,7 @@ func TestPhonesClerksAndReadersDoNotStandInEachOthersWay(t *testing.T) {
 		}
 		everybody.Go(func() {
 			for i := range 5 {
-				_, err := o.Extend(o.Ctx, Clerk, c.Motion.ID, c.Motion.ClosesAt.Add(time.Duration(i+1)*time.Hour), "x", false)
+				_, err := o.Extend(o.Ctx, Clerk, c.Motion.ID, c.Motion.ClosesAt.Add(time.Duration(i+1)*time.Hour), "x")
 				known(err)
 			}
 		})

@@ -5,7 +5,6 @@ import { api, want } from '../api/client'
 import ActionNote from '../parts/ActionNote.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import PdfView from '../parts/PdfView.vue'
-import { IN_WORKING_DAYS } from '../polls/poll'
 
 // The ballot and the notice of a stored draft, as they will be printed.
 const props = defineProps<{ id: string; disabled: boolean }>()
@@ -13,7 +12,7 @@ const PAPERS = { ballot: '预览表决票', notice: '预览公告' }
 const shown = shallowRef<{ title: string; file: Blob }>()
 
 const show = useAction(async (paper: keyof typeof PAPERS) => {
-  const params = { path: { id: props.id }, query: { ...IN_WORKING_DAYS, notice: paper === 'notice' } }
+  const params = { path: { id: props.id }, query: { notice: paper === 'notice' } }
   const file = await want(api.GET('/api/v1/staff/motions/{id}/specimen.pdf', { params, parseAs: 'blob' }))
   shown.value = { title: PAPERS[paper], file }
 })

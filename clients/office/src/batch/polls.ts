@@ -1,6 +1,6 @@
 import { api, type Schema } from '../api/client'
 import { hasPassed } from '../motions/hold'
-import { describeOwnPapers, IN_WORKING_DAYS } from '../polls/poll'
+import { describeOwnPapers } from '../polls/poll'
 import { fullDayAndTime } from '../words'
 import { byId, loadRow, send, type Batch, type Estate, type Plan } from './batch'
 
@@ -20,7 +20,7 @@ const describeTurnout = (poll: Poll): string =>
 function planExtension(poll: Poll, form: PollForm): Plan {
   if (Date.parse(poll.closes_at) >= Date.parse(form.until))
     return { note: `已经是${fullDayAndTime(poll.closes_at)}截止` }
-  const params = { path: { id: poll.motion_id }, query: IN_WORKING_DAYS }
+  const params = { path: { id: poll.motion_id } }
   const body = { closes_at: form.until, reason: form.reason.trim() }
   return {
     note: `${describeTurnout(poll)}，延长到${fullDayAndTime(form.until)}`,

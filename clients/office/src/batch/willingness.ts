@@ -1,7 +1,6 @@
 import { api, deleteOnLeaving } from '../api/client'
 import { asRefusal, Refusal } from '../api/refusal'
 import { wordingOf, type Draft } from '../motions/draft'
-import { IN_WORKING_DAYS } from '../polls/poll'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { attachWishes } from '../surveys/wishes'
 import { fullDay } from '../words'
@@ -66,7 +65,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
       withQuestionnaire.add(m.id)
       await readDraft(m.id)
     }
-    const params = { path: { id: m.id }, query: IN_WORKING_DAYS }
+    const params = { path: { id: m.id } }
     await send(() => api.POST('/api/v1/staff/motions/{id}/publish', { params }))
     ownDrafts.delete(m.id)
     unpublished.delete(m.id)
@@ -95,7 +94,7 @@ export function newWillingnessBatch(form: WillingnessForm): Batch {
     const drafts = [...unpublished.values()]
     const m = drafts.find(({ id }) => ownDrafts.has(id)) ?? drafts[0]
     if (!m) return undefined
-    const params = { path: { id: m.id }, query: { ...IN_WORKING_DAYS, notice: true } }
+    const params = { path: { id: m.id }, query: { notice: true } }
     const file = await send(() => api.GET('/api/v1/staff/motions/{id}/specimen.pdf', { params, parseAs: 'blob' }))
     return { label: m.scope.label + '的公告', file }
   }

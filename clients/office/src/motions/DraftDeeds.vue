@@ -5,7 +5,6 @@ import { api, want } from '../api/client'
 import DeadlineQuestion from '../parts/DeadlineQuestion.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
-import { IN_WORKING_DAYS } from '../polls/poll'
 import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
@@ -68,7 +67,7 @@ async function ask(what: 'publish' | 'check'): Promise<void> {
 
 async function publish() {
   await want(
-    api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id }, query: IN_WORKING_DAYS } }),
+    api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }),
   )
   await router.push('/motions/' + props.id)
 }

@@ -3,7 +3,7 @@ import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
-import { EXTENSION_REASON, IN_WORKING_DAYS, isPoll, proposeClose } from '../polls/poll'
+import { EXTENSION_REASON, isPoll, proposeClose } from '../polls/poll'
 
 const props = defineProps<{ motion: Schema['StaffMotionBody']; lacksQuorum?: boolean }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
@@ -12,7 +12,7 @@ const reason = ref(isPoll(props.motion) && props.lacksQuorum ? EXTENSION_REASON 
 
 async function extend() {
   const body = { closes_at: until.value, reason: reason.value.trim() }
-  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params: { path: { id: props.motion.id }, query: IN_WORKING_DAYS }, body }))
+  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params: { path: { id: props.motion.id } }, body }))
   emit('changed')
 }
 </script>

@@ -6,7 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
-import { IN_WORKING_DAYS, nounOf } from '../polls/poll'
+import { nounOf } from '../polls/poll'
 import { isSealWaiting } from '../seal/matters'
 import SealDialog from './SealDialog.vue'
 import { daysAhead } from './draft'
@@ -29,7 +29,7 @@ const shortOf = computed(() => describeMissedQuorum(props.tally))
 
 const extend = useAction(async () => {
   const body = { closes_at: until.value, reason: reasons.value.extend.trim() }
-  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params: { ...params, query: IN_WORKING_DAYS }, body }))
+  await want(api.POST('/api/v1/staff/motions/{id}/extend', { params, body }))
   emit('decided')
 })
 const resume = useAction(async () => {

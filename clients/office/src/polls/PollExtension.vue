@@ -7,12 +7,12 @@ import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
-import { EXTENSION_REASON, IN_WORKING_DAYS, proposeClose, type Motion } from './poll'
+import { EXTENSION_REASON, proposeClose, type Motion } from './poll'
 
 // Extends a closed poll that lacks its quorum. Its button is grey where something else should be done first.
 const props = defineProps<{ motion: Motion; tally: Tally; isQuiet?: boolean }>()
 const emit = defineEmits<{ extended: [] }>()
-const params = { path: { id: props.motion.id }, query: IN_WORKING_DAYS }
+const params = { path: { id: props.motion.id } }
 const until = ref(proposeClose(props.motion))
 const reason = ref(EXTENSION_REASON)
 

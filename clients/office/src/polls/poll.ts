@@ -23,9 +23,6 @@ export const inPollWords = (sentence: string): string =>
 export const reword = (motion: Pick<Motion, 'kind'>, sentence: string): string =>
   isPoll(motion) ? inPollWords(sentence) : sentence
 
-/** The query by which the console publishes and extends, so that the days for counting are working days. */
-export const IN_WORKING_DAYS = { count_working_days: true }
-
 export function describeOwnPapers({ agree, oppose, abstain, invalid }: Schema['OwnTotals']): string {
   const all = agree + oppose + abstain + invalid
   if (!all) return '您没有录入过征询表'
