@@ -8,6 +8,7 @@ import (
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/scheme"
 	"gongdi/service/schemes"
+	"gongdi/service/voting"
 )
 
 // demoScheme describes a renewal scheme (改造方案) of the demo: its works, with quantities in hundredths of a unit, and its
@@ -174,6 +175,11 @@ func (s *Street) publishSchemeVote(ctx context.Context, shown *model.Scheme) (*m
 	m, err := s.Schemes.DraftMotion(ctx, s.clerk, shown, schemes.Vote{Kind: model.Ordinary, OpensAt: now.AddDate(0, 0, 16),
 		ClosesAt: s.today().AddDays(30).Start().Add(closesAt), DoorList: true})
 	if err != nil {
+		return nil, err
+	}
+	draft := voting.DraftOf(m)
+	draft.CountUntil = new(m.ClosesAt.AddDate(0, 0, countingDays))
+	if _, err := s.Voting.ReplaceDraft(ctx, s.clerk, m.ID, draft); err != nil {
 		return nil, err
 	}
 	return s.announceVote(ctx, m.ID)

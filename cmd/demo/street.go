@@ -350,8 +350,12 @@ WHERE u.estate_id = ? AND b.label = ? AND u.label = ?`
 	return id, err
 }
 
+// countingDays is the length of counting in calendar days. With working days, holidays would move the seeded history.
+const countingDays = 3
+
 func (s *Street) publishMotion(ctx context.Context, estate string, d voting.Draft) (*model.Motion, error) {
 	d.DoorList = true
+	d.CountUntil = new(d.ClosesAt.AddDate(0, 0, countingDays))
 	if d.ScopeType == "" {
 		d.ScopeType, d.ScopeID = model.ScopeEstate, s.estates[estate]
 	}

@@ -70,8 +70,8 @@ type Terms struct {
 	//
 	// Law: 物业管理条例 art. 14, 「应当于会议召开15日以前通知全体业主」.
 	NoticeDays int
-	// CountingDays is the default number of days for counting ballots after voting closes. Publication may extend the
-	// period, so that it has enough working days.
+	// CountingDays is the least number of calendar days for counting ballots after voting closes, unless a draft sets
+	// its own end of counting.
 	CountingDays int
 	// Principals is the number of owners that one agent may vote for at a time; the default is 3.
 	Principals int
