@@ -42,9 +42,9 @@ func newOpenAPIConfig(version string) huma.Config {
 	config.Info.Description = "Backend of a mini-program with which a street office renews its old housing estates: " +
 		"rolls, votes and results as the Civil Code counts them. Times carry +08:00; areas are square metres with two " +
 		"decimals; problems are RFC 9457.\n\n" +
-		"`door_list: true` on a motion adds to its sealed result the list of which homes took part, and how. It also " +
-		"lets residents who are not yet verified answer a willingness poll, unless the poll demands a proof of identity " +
-		"or a double check of papers. Their answers count once staff accept them. Without it, they get 409 " +
+		"A motion's sealed result lists which homes took part, and how. Residents who are not yet verified can " +
+		"therefore answer a willingness poll, unless the poll demands a proof of identity or a double check of papers. " +
+		"Their answers count once staff accept them. With `door_list: false` there is no list, and they get 409 " +
 		"`verification_needed`. It cannot change after publication.\n\n" +
 		"Among a pledge's sources, `housing_fund` is the same as `hpf`, and `labour` is the same as `in_kind`. " +
 		"Requests may use either; responses use `hpf` and `in_kind`."

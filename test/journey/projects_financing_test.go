@@ -222,7 +222,7 @@ func TestTheNoticeOfAResultIsPrintedAsTheFullSheet(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
-		vote := e.put(smallName, fields{"kind": "ordinary", "paper_check": "single", "door_list": true})
+		vote := e.put(smallName, fields{"kind": "ordinary", "paper_check": "single"})
 		e.enterChoices(vote, strings.Fields("agree agree agree agree agree agree agree agree oppose")...)
 		draft := func(more fields) string {
 			about := fields{"kind": "publicity", "subject": "result", "body": "手机上的正文",

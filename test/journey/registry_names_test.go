@@ -82,7 +82,7 @@ func TestAWaitingRowSaysWhatTheListKnowsOfTheName(t *testing.T) {
 		homes, _ := importNames(h, "周试兰（已故）", "吴试明,,,已卖", "郑*华", "王*英", "李试?", "赵*", "冯*平（去世）", "陈试文,,,未过户")
 		w := &namesOnly{t: t, households: homes}
 		w.logStaffIn()
-		w.poll = w.put("变迁里", object{"door_list": true})
+		w.poll = w.put("变迁里", nil)
 		var answerers []*answerer
 		for home, name := range []string{"周试兰", "吴试明", "郑试华", "王试兰", "李试㶽", "赵*", "冯试平", "陈试文"} {
 			answerers = append(answerers, w.arrive(home, object{"name": name}).choose("agree"))

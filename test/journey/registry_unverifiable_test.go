@@ -36,8 +36,8 @@ SELECT id, phone_index, ? FROM owners WHERE property_id = ? AND phone_index <> '
 		w.bind("owner", w.home(1), "owner")
 		want("a bound owner", "2 1")
 
-		wantText(t, "a poll that takes waiting answers", fmt.Sprint(countFor(object{"door_list": true})), "<nil>")
-		wantText(t, "a poll with double entry", fmt.Sprint(countFor(object{"door_list": true, "paper_check": "double"})), "1")
+		wantText(t, "a poll that takes waiting answers", fmt.Sprint(countFor(nil)), "<nil>")
+		wantText(t, "a poll with double entry", fmt.Sprint(countFor(object{"paper_check": "double"})), "1")
 	})
 }
 
@@ -47,7 +47,7 @@ func TestTheListForServingMarksWhoOnlyAskedToAnswer(t *testing.T) {
 		const mark = "home_to_verify"
 		request := w.applyFor(w.Resident("answers"), object{"name": "测试甲", "to_answer": true}).Want(201)
 		w.applyFor(w.Resident("applies"), object{"property_id": w.home(1)}).Want(201)
-		poll := staffMotion(w.put("变迁里", object{"door_list": true}))
+		poll := staffMotion(w.put("变迁里", nil))
 		w.Get(w.clerk, poll+"/households").Want(200).Lacks(mark)
 
 		vote := staffMotion(w.openVote())

@@ -52,7 +52,7 @@ func (p *countedPhone) wholeEstate() object {
 }
 
 func (p *countedPhone) publishAfterRollCheck() (motion string) {
-	draft := p.motionFor("变迁里", object{"kind": "ordinary", "paper_check": "double", "door_list": true})
+	draft := p.motionFor("变迁里", object{"kind": "ordinary", "paper_check": "double"})
 	motion = p.Post(p.clerk, staffAPI+"motions", draft).Want(201).Text("id")
 	file := p.newScan()
 	p.Put(p.clerk, staffMotion(motion)+"/files", object{"file_ids": []string{file}}).Want(204)

@@ -10,7 +10,7 @@ func TestTheListOfDoorsFollowsTheSealedBallots(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "", "", "", "", "")
-		d.publishWith(object{"door_list": true})
+		d.publishWith(nil)
 		const announced = "按门牌公布是否交票及方式"
 		wantPrinted(t, d.Get(d.clerk, d.path+"/notice.pdf"), announced)
 		wantPrinted(t, d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}}), announced)
@@ -56,12 +56,14 @@ func TestAVotePublishedWithoutTheListNeverGetsIt(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "")
+		withoutList := object{"door_list": false}
+		d.publishWith(withoutList)
 		d.sealVote()
 		d.Get(d.bindOwner(0), "/api/v1/motions/"+d.motion+"/participation").Want(404)
 		d.Get(d.clerk, d.path+"/participation.pdf").Want(404)
 		wantPrinted(t, d.Get(d.clerk, d.path+"/result.pdf"), "本次不公布参与情况表")
 
-		d.publishWith(nil)
+		d.publishWith(withoutList)
 		d.exec("UPDATE motions SET door_list = TRUE WHERE id = ?", d.motion)
 		d.Post(d.clerk, d.path+"/close", object{"reason": "均已送达"}).Code(409, "evidence_broken")
 	})
@@ -72,7 +74,7 @@ func TestAnAssemblyHasOneListOfDoors(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "", "")
 		made := d.Post(d.clerk, staffAPI+"assemblies", object{"scope": object{"type": "estate", "id": d.estates["临江里"]},
-			"title": "业主大会", "opens_at": d.Now(), "closes_at": d.hour(18), "door_list": true, "paper_check": "single",
+			"title": "业主大会", "opens_at": d.Now(), "closes_at": d.hour(18), "paper_check": "single",
 			"motions": []fields{rulesQuestion, companyQuestion}}).Want(201)
 		id := made.Text("id")
 		d.path = staffAPI + "motions/" + id

@@ -28,7 +28,7 @@ func TestAPollsPapersHaveNoWordsOfAnOwnersVote(t *testing.T) {
 	foot := regexp.MustCompile(`截止，[^，]+封存。`)
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		d := openSMSDesk(t, h, "", "")
-		d.publishWith(object{"kind": "willingness", "title": "临江里改造意愿征询", "door_list": true})
+		d.publishWith(object{"kind": "willingness", "title": "临江里改造意愿征询"})
 		printed := printedWords(t, d.Get(d.clerk, d.path+"/notice.pdf")) +
 			printedWords(t, d.Post(d.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{d.motion}}))
 		d.enterPaper(0)

@@ -149,7 +149,7 @@ func TestAnAnswerThatWasTypedOverStaysSoWhenAPhoneReplacesThePaper(t *testing.T)
 func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
-		w.poll = w.put("变迁里", object{"door_list": true, "count_until": w.Now().Add(48 * time.Hour)})
+		w.poll = w.put("变迁里", object{"count_until": w.Now().Add(48 * time.Hour)})
 		answeredOn := w.day(0)
 		first := w.arrive(0, nil).choose("agree")
 		w.Wait(time.Minute)
@@ -237,7 +237,7 @@ func TestAPollsQuestionnaireIsAcceptedWithItsChoice(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
 		var survey string
-		w.poll, survey = w.form("变迁里", object{"door_list": true, "items": []object{{"code": "roof", "label": "屋面"}}})
+		w.poll, survey = w.form("变迁里", object{"items": []object{{"code": "roof", "label": "屋面"}}})
 		a := w.arrive(0, nil)
 		a.read("/me/bindings/"+a.request+"/answer?motion_id="+w.poll).Has("最想改造的内容", "屋面")
 		a.try("agree").Want(422).Has("body.answers.w")

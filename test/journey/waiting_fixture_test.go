@@ -34,7 +34,7 @@ func eachNamesOnly(t *testing.T, test func(t *testing.T, w *namesOnly)) {
 		s.estates = map[string]string{"变迁里": done.Text("estates", 0, "id")}
 		w := &namesOnly{t: t, households: &households{stairwell: s.stairwell("变迁里")}}
 		w.logStaffIn()
-		w.poll = w.put("变迁里", object{"door_list": true})
+		w.poll = w.put("变迁里", nil)
 		test(t, w)
 	})
 }

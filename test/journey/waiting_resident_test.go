@@ -40,13 +40,26 @@ func TestAWaitingAnswerCountsNowhereAndCanBeChangedUntilItIsDecided(t *testing.T
 	})
 }
 
+func TestAPollMadeByAProgramTakesWaitingAnswers(t *testing.T) {
+	t.Parallel()
+	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
+		draft := w.Post(w.clerk, staffAPI+"motions", object{"kind": "willingness", "title": "意愿征询", "text": "是否同意？",
+			"scope":    object{"type": "estate", "id": w.estates["变迁里"]},
+			"opens_at": w.Now(), "closes_at": w.Now().AddDate(0, 0, 14)})
+		w.poll = draft.Want(201).Has(`"door_list":true`).Text("id")
+		w.Post(w.clerk, staffMotion(w.poll)+"/publish", nil).Want(200)
+		w.decide("accept", "accepted", w.arrive(0, nil).choose("agree"))
+		w.tally().Has(`"participating":{"heads":1`)
+	})
+}
+
 func TestWhatNeedsAVerifiedHomeTakesNoWaitingAnswer(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
 		a := w.arrive(0, nil)
 		for _, terms := range []object{{"door_list": false}, {"paper_check": "double"}, {"demand_proof": "document"},
 			{"kind": "ordinary", "subject": "scheme"}} {
-			id := w.put("变迁里", withFields(object{"door_list": true}, terms))
+			id := w.put("变迁里", terms)
 			a.send(object{"motion_id": id, "choice": "agree"}).Code(409, "verification_needed")
 			a.read("/me/bindings").Lacks(`"motion_id":"` + id)
 			w.Get("", "/api/v1/public/motions/"+id).Lacks("takes_waiting_answers")

@@ -71,7 +71,7 @@ func TestWaitingAnswersLastUntilTheSealInEitherOrderOfTheJobs(t *testing.T) {
 		t.Run(order, func(t *testing.T) {
 			t.Parallel()
 			eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
-				w.poll = w.put("变迁里", object{"door_list": true, "count_until": w.Now().Add(48 * time.Hour)})
+				w.poll = w.put("变迁里", object{"count_until": w.Now().Add(48 * time.Hour)})
 				all := w.answerAll(6, "agree")
 				w.passCounting()
 				jobs := map[string]func(context.Context) error{"seal": w.Voting.SealDue, "end": w.Waiting.EndOverdue}
@@ -94,7 +94,7 @@ func TestWaitingAnswersLastUntilTheSealInEitherOrderOfTheJobs(t *testing.T) {
 func TestTheClockWaitsForAnswersWithoutLimit(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
-		w.poll = w.put("变迁里", object{"door_list": true, "count_until": w.Now().Add(48 * time.Hour)})
+		w.poll = w.put("变迁里", object{"count_until": w.Now().Add(48 * time.Hour)})
 		all := w.answerAll(6, "agree")
 		for range 10 {
 			w.wantStatusByClock("counting")

@@ -67,7 +67,7 @@ func (w *world) openVote(v *vote, terms object) {
 	v.firstEnd = v.countUntil
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
 		"opens_at": now, "closes_at": v.closesAt, "count_until": v.countUntil, "paper_check": "single",
-		"other_matter": v.otherMatter}
+		"other_matter": v.otherMatter, "door_list": false}
 	maps.Copy(body, terms)
 	if v.needsCheck {
 		body["paper_check"] = "double"

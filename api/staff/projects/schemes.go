@@ -233,11 +233,11 @@ func (h *handlers) draftSchemeMotion(ctx context.Context, row *model.Scheme, in 
 		Kind     model.MotionKind `json:"kind" enum:"ordinary,special"`
 		OpensAt  time.Time        `json:"opens_at"`
 		ClosesAt time.Time        `json:"closes_at"`
-		DoorList bool             `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by what means"`
+		staffvoting.DoorListChoice
 	}
 }) (*api.Body[staffvoting.MotionBody], error) {
 	m, err := h.Schemes.DraftMotion(ctx, api.Caller(ctx), row, schemes.Vote{
-		Kind: in.Body.Kind, OpensAt: in.Body.OpensAt, ClosesAt: in.Body.ClosesAt, DoorList: in.Body.DoorList,
+		Kind: in.Body.Kind, OpensAt: in.Body.OpensAt, ClosesAt: in.Body.ClosesAt, DoorList: in.Body.HasDoorList(),
 	})
 	if err != nil {
 		return nil, err

@@ -78,11 +78,11 @@ type assemblyDraftBody struct {
 	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"the end of counting; defaults to three working days after closes_at, and at least the server's configured counting days"`
 	LiveTally   model.LiveTally     `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck    `json:"paper_check,omitempty" enum:"@paper_check"`
-	DoorList    bool                `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by which channel"`
 	DemandProof model.Proof         `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person"`
 	IncludeUses []model.Use         `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
 	Unfinished  bool                `json:"unfinished,omitempty" doc:"allows the draft to be stored even if it still has too few options"`
 	Motions     []questionDraftBody `json:"motions" minItems:"1" maxItems:"12"`
+	DoorListChoice
 }
 
 type questionDraftBody struct {
@@ -102,8 +102,7 @@ func (b *assemblyDraftBody) toDraft() voting.Draft {
 		Method: vote.Assembly, ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Text: b.Text,
 		Summary: b.Summary, Convener: b.Convener, BallotBox: b.BallotBox, OpensAt: b.OpensAt, ClosesAt: b.ClosesAt,
 		CountUntil: b.CountUntil, LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DemandProof: b.DemandProof,
-		DoorList:    b.DoorList,
-		IncludeUses: b.IncludeUses, Unfinished: b.Unfinished,
+		DoorList: b.HasDoorList(), IncludeUses: b.IncludeUses, Unfinished: b.Unfinished,
 	}
 	for _, q := range b.Motions {
 		d.Motions = append(d.Motions, voting.Draft{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title,

@@ -133,7 +133,6 @@ type draftBody struct {
 	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"the end of counting; defaults to ten working days after a poll closes, or three after an owners' vote, and at least the server's configured counting days"`
 	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
 	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
-	DoorList    bool             `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by which channel"`
 	DemandProof model.Proof      `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person" doc:"the minimum proof of identity needed to vote on a phone"`
 	Items       []itemBody       `json:"items,omitempty" maxItems:"50"`
 	IncludeUses []model.Use      `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
@@ -143,9 +142,18 @@ type draftBody struct {
 	Replaces    string           `json:"replaces,omitempty" maxLength:"64" doc:"the id of a passed decision of the same scope; that decision ends if this motion passes"`
 	OtherMatter bool             `json:"other_matter,omitempty" doc:"marks a willingness poll as one that supersedes no earlier poll and counts for no project"`
 
+	DoorListChoice
 	ContestDraft
 	Unfinished bool `json:"unfinished,omitempty" doc:"allows the draft to be stored even if it still has too few options"`
 }
+
+// DoorListChoice is the part of a draft that says whether the result lists the homes that took part (参与情况表).
+type DoorListChoice struct {
+	DoorList *bool `json:"door_list,omitempty" doc:"makes the result show which homes took part, and by which channel; defaults to true"`
+}
+
+// HasDoorList reports whether the result lists the homes, which is the default.
+func (c DoorListChoice) HasDoorList() bool { return c.DoorList == nil || *c.DoorList }
 
 // MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
 type MotionPath struct {
@@ -403,7 +411,7 @@ func (b *draftBody) toDraft() voting.Draft {
 		Subject: b.Subject, Convener: b.Convener, BallotBox: b.BallotBox, Title: b.Title, Text: b.Text,
 		Question: b.Question, Summary: b.Summary,
 		OpensAt: b.OpensAt, ClosesAt: b.ClosesAt, CountUntil: b.CountUntil,
-		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DoorList: b.DoorList,
+		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DoorList: b.HasDoorList(),
 		DemandProof: b.DemandProof, Replaces: b.Replaces, OtherMatter: b.OtherMatter,
 		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
 		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
