@@ -354,7 +354,6 @@ schemas:
     options: 选项，按印刷顺序
     motions: 业主大会的各项议题
     assembly_id: 本议题所属业主大会的编号
-    assembly_title: 所属业主大会的标题
     hold: 暂缓封存的原因
     ids_with_files: 本事项及其各项议题中带有附件的 id，列表中不返回
     scheme: 所表决的方案，列表中不返回
@@ -441,7 +440,6 @@ schemas:
   ResidentOpenDispute:
     opened_at: 提出时间
     own: 由我提出，可以撤回
-    way_out: 解决办法
   BallotLift:
     compensation_fen: 我的房屋合计获得的补偿，分
     shares_hidden: 租客看不到本户的分摊，share_fen 为 0

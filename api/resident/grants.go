@@ -107,7 +107,6 @@ type invitationBody struct {
 	Question   string            `json:"question,omitempty"`
 	ClosesAt   *time.Time        `json:"closes_at,omitempty"`
 	Until      time.Time         `json:"until"`
-	ForOne     bool              `json:"for_one_phone" doc:"true if the grant names a phone number, and only a resident who has verified that number may accept"`
 }
 
 // TokenPath is the path parameter that identifies a proxy grant (委托) by the token sent to its agent.
@@ -122,7 +121,7 @@ func (h *handlers) showInvitation(ctx context.Context, in *TokenPath) (*api.Body
 	}
 	body := invitationBody{
 		Status: g.Status, Estate: g.Estate, Principal: g.Principal,
-		MotionID: g.MotionID, Until: g.UntilAt, ForOne: g.AgentPhoneIndex != "",
+		MotionID: g.MotionID, Until: g.UntilAt,
 	}
 	for _, p := range g.Homes {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})

@@ -109,7 +109,6 @@ type ballotBody struct {
 type openDispute struct {
 	Own      bool      `json:"own" doc:"true if the caller raised the dispute, and so may withdraw it"`
 	OpenedAt time.Time `json:"opened_at"`
-	WayOut   string    `json:"way_out"`
 }
 
 type paperBody struct {
@@ -371,7 +370,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
 	}
 	if d := v.Dispute; d != nil {
-		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt, WayOut: ballot.ExplainDisputeEnd(v.OwnDispute)}
+		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt}
 	}
 	if v.Standing != nil {
 		at := v.Standing.CastAt

@@ -201,15 +201,14 @@ type WishPartBody struct {
 
 // WishesBody ranks the renewal work that a survey's respondents asked for, in total and by subgroup.
 type WishesBody struct {
-	Whole     WishPartBody    `json:"whole"`
-	By        surveys.Slicing `json:"by,omitempty" enum:"estate,building,unit"`
-	PartsKept bool            `json:"parts_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only those by estate and building that a release up to 0.7.0 stored"`
-	Parts     []WishPartBody  `json:"parts,omitempty"`
+	Whole WishPartBody    `json:"whole"`
+	By    surveys.Slicing `json:"by,omitempty" enum:"estate,building,unit"`
+	Parts []WishPartBody  `json:"parts,omitempty"`
 }
 
 // SurveyWishes converts the ranking of renewal work wanted in a survey to its response body.
 func SurveyWishes(w *surveys.Wishes, by surveys.Slicing) WishesBody {
-	body := WishesBody{Whole: wishPart(w.Whole), By: by, PartsKept: w.Kept}
+	body := WishesBody{Whole: wishPart(w.Whole), By: by}
 	for _, part := range w.Parts {
 		body.Parts = append(body.Parts, wishPart(part))
 	}

@@ -91,14 +91,13 @@ type AssemblyQuestion struct {
 // assembly (业主大会).
 type Agenda struct {
 	Contest
-	Motions       []AssemblyQuestion `json:"motions,omitempty" doc:"for an assembly (业主大会): its motions, in printed order"`
-	AssemblyID    string             `json:"assembly_id,omitempty" doc:"the id of the assembly, when one of its motions is requested alone"`
-	AssemblyTitle string             `json:"assembly_title,omitempty"`
+	Motions    []AssemblyQuestion `json:"motions,omitempty" doc:"for an assembly (业主大会): its motions, in printed order"`
+	AssemblyID string             `json:"assembly_id,omitempty" doc:"the id of the assembly, when one of its motions is requested alone"`
 }
 
 // AgendaOf returns, as a response body, the options of a single motion or the motions of an owners' assembly (业主大会).
 func AgendaOf(m *model.Motion) Agenda {
-	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID, AssemblyTitle: m.AssemblyTitle}
+	a := Agenda{Contest: contestOf(m), AssemblyID: m.AssemblyID}
 	if m.IsAssembly() {
 		for _, q := range m.Motions() {
 			q.Summary = motion.WithReplaces(q.Summary, q.Contest)

@@ -75,14 +75,13 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 }
 
 type readingBody struct {
-	VoterID      string           `json:"voter_id"`
-	Properties   []propertyBody   `json:"properties"`
-	Entered      votebody.Reading `json:"entered"`
-	EnteredBy    api.StaffName    `json:"entered_by"`
-	Read         votebody.Reading `json:"read"`
-	ReadBy       api.StaffName    `json:"read_by"`
-	ReadAt       time.Time        `json:"read_at"`
-	ByScrutineer bool             `json:"by_scrutineer,omitempty" doc:"true if a scrutineer read the paper; read_by is then a resident, with the name 监票人"`
+	VoterID    string           `json:"voter_id"`
+	Properties []propertyBody   `json:"properties"`
+	Entered    votebody.Reading `json:"entered"`
+	EnteredBy  api.StaffName    `json:"entered_by"`
+	Read       votebody.Reading `json:"read"`
+	ReadBy     api.StaffName    `json:"read_by"`
+	ReadAt     time.Time        `json:"read_at"`
 }
 
 func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[api.List[readingBody]], error) {
@@ -92,7 +91,7 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 	}
 	return api.Answer(api.AllOf(rows, func(r ballot.OpenReading) readingBody {
 		body := readingBody{
-			VoterID: r.VoterID, ByScrutineer: r.ByScrutineer,
+			VoterID: r.VoterID,
 			Entered: votebody.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: votebody.MarkedOf(in.ID,
 				r.Entry.Marks),
 				FilledIn: surveybody.FilledIn{Answers: r.EnteredAnswers}},

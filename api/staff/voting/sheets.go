@@ -101,9 +101,8 @@ func (h *handlers) writeAuthorisation(ctx context.Context, m *model.Motion, in *
 }
 
 type printedBody struct {
-	Code      string            `json:"code"`
-	PrintedAt time.Time         `json:"printed_at"`
-	Lines     []printedLineBody `json:"lines"`
+	Code  string            `json:"code"`
+	Lines []printedLineBody `json:"lines"`
 }
 
 type printedLineBody struct {
@@ -139,7 +138,7 @@ type printedLineBody struct {
 func (h *handlers) showSheet(ctx context.Context, found foundSheet, _ *struct {
 	Code string `path:"code"`
 }) (*api.Body[printedBody], error) {
-	body := printedBody{Code: found.sheet.Code, PrintedAt: found.sheet.PrintedAt}
+	body := printedBody{Code: found.sheet.Code}
 	for _, l := range found.lines {
 		line, err := h.newPrintedLine(ctx, l)
 		if err != nil {

@@ -101,16 +101,6 @@ func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute,
 		v.Voter.CurrentVersion)
 }
 
-// ExplainDisputeEnd returns the Chinese text that explains to a co-owner how a dispute can be ended. own is true if
-// that co-owner raised the dispute.
-func ExplainDisputeEnd(own bool) string {
-	const agree = "共有人协商一致，或者由占份额三分之二以上的共有人决定后，带上各人签名的书面意见到社区登记，该票即可计入；计票结束前没有解决的，按无效票处理"
-	if own {
-		return "您可以撤回异议，原来的票随即恢复；" + agree
-	}
-	return "可以请提出异议的共有人撤回；" + agree
-}
-
 // readStandingBallots returns the voters' currently counted valid ballots, keyed by voter id.
 func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVoter) (map[string]*model.Ballot, error) {
 	var keys [][]any

@@ -164,7 +164,7 @@ func TestBothCoOwnersSeeTheirDispute(t *testing.T) {
 		for who, own := range map[model.Caller]bool{first: false, second: true} {
 			mine, err := o.Ballots.ListOwnVoters(o.Ctx, who, []model.Motion{*b.Motion})
 			o.Must(err)
-			if v := mine[b.Motion.ID][0]; v.Dispute == nil || v.OwnDispute != own || ballot.ExplainDisputeEnd(own) == "" {
+			if v := mine[b.Motion.ID][0]; v.Dispute == nil || v.OwnDispute != own {
 				t.Errorf("sees %+v", v)
 			}
 		}
