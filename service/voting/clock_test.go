@@ -83,7 +83,7 @@ func TestAResultIsSealedWhenAskedForThoughNoJobRan(t *testing.T) {
 
 func TestAnExtensionMovesTheCloseAndTheEndOfCounting(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
-		b := o.Announced(o.Build(Flats(2)...))
+		b := o.Announced(o.Build(Flats(2)...), func(d *voting.Draft) { d.CountUntil = new(d.ClosesAt.Add(20 * Day)) })
 		closes, until := b.Motion.ClosesAt, b.Motion.CountUntil
 		extend := func(to time.Time) error {
 			_, err := o.Extend(o.Ctx, Clerk, b.Motion.ID, to, "参与不足")

@@ -80,8 +80,9 @@ func TestWhatADraftLeavesOutIsSet(t *testing.T) {
 		e := o.Build(Flats(1)...)
 		unsaid := func(d *voting.Draft) { d.PaperCheck = "" }
 		m := o.Draft(e, unsaid)
+		thirdWorkingDay := m.ClosesAt.Add(4*Day + 9*time.Hour) // from Saturday morning to Wednesday evening
 		if m.LiveTally != model.LiveParticipation || m.PaperCheck != model.PaperDouble || m.Subject != "other" ||
-			m.Convener != "测试社区居民委员会" || !m.CountUntil.Equal(m.ClosesAt.Add(3*Day)) || m.AreaCode != CommunityCode {
+			m.Convener != "测试社区居民委员会" || !m.CountUntil.Equal(thirdWorkingDay) || m.AreaCode != CommunityCode {
 			t.Errorf("got %+v", m)
 		}
 		if m := o.Draft(e, Survey, unsaid); m.PaperCheck != model.PaperSingle {

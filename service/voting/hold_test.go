@@ -31,7 +31,7 @@ func TestAnOutageHoldsOnlyTheVotesWhoseEndItTouches(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		e := o.Build(Flats(2)...)
 		for _, c := range cases {
-			b := o.Open(e)
+			b := o.Open(e, func(d *voting.Draft) { d.CountUntil = new(d.ClosesAt.Add(3 * Day)) })
 			o.RunUntil(b.Motion.ClosesAt.Add(c.from))
 			o.Time.Set(b.Motion.ClosesAt.Add(c.to))
 			b.Count() // a reader may come before the job

@@ -141,7 +141,7 @@ func TestADenialOfALiftSignatureEndsWhatTheHomeOwes(t *testing.T) {
 		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
 		scan := w.enterSigned(plan, 0, 1, 2, 3).Text("scan_file_ids", 0)
 		w.Get(owner, ownEntries).Has(`"shares_paper":true`, `"scan_file_ids":[]`, "amount_fen", `"total":1`)
-		id := w.deny(owner, plan, 0).Want(201).Text("id")
+		id := w.denyEntry(owner, w.home(0), plan).Want(201).Text("id")
 		w.Get(owner, ownEntries+"/"+id+"/scans/"+scan).Want(404)
 		w.Get(w.clerk, doubtsPath+"?lift_plan_id="+plan).Has(scan)
 		struck := w.strikeTogether(w.second, id)

@@ -106,15 +106,16 @@ func (s *street) denyEntry(token, home, matter string) apitest.Answer {
 	return s.Post(token, ownEntries+"/"+s.entryOf(home, matter)+"/denial", fields{"words": "我在外地"})
 }
 
-func (w *households) deny(token, matter string, home int) apitest.Answer {
+func (w *households) deny(token, motion string, home int) apitest.Answer {
 	w.T.Helper()
-	return w.denyEntry(token, w.home(home), matter)
+	_, id := homeOf(w.voters(motion)[home])
+	return w.denyEntry(token, id, motion)
 }
 
-func (w *households) denyAtCounter(token, matter string, home int, p inventedPerson) apitest.Answer {
+func (w *households) denyAtCounter(token, motion string, home int, p inventedPerson) apitest.Answer {
 	w.T.Helper()
-	id := w.home(home)
-	return w.Post(token, staffHomes+id+"/entries/"+w.entryOf(id, matter)+"/denial", fields{"name": p.name()})
+	_, id := homeOf(w.voters(motion)[home])
+	return w.Post(token, staffHomes+id+"/entries/"+w.entryOf(id, motion)+"/denial", fields{"name": p.name()})
 }
 
 func (w *households) closeAndVerify(motion string, printed ...string) {

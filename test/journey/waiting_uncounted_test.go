@@ -166,7 +166,7 @@ func TestAClosedPollWithoutATypedFormLeadsToTheTyping(t *testing.T) {
 
 		d.extendPoll(d.clerk, d.hour(18)).Want(200)
 		d.printForms()
-		d.wantStatusByClock(3, "counting").Has(`"printed":true`)
+		d.wantStatusByClock(14, "counting").Has(`"printed":true`) // ten working days
 		d.wantPollStep("count_and_seal", "录入征询表")
 		d.Get(d.clerk, d.path+"/seal-preflight").Has("papers_untyped")
 		sayNoPapers()
@@ -182,7 +182,7 @@ func TestAnExtensionEndsAPostponement(t *testing.T) {
 		d.wantStatusByClock(5, "counting")
 		d.wantStatusByClock(7*7, "counting")
 		d.extendPoll(d.clerk, d.hour(24+18)).Want(200)
-		d.wantStatusByClock(3, "counting")
+		d.wantStatusByClock(14, "counting")
 		d.Get(d.clerk, staffAPI+"board").Has(`"overdue":false`)
 		d.wantStatusByClock(1+7*7, "counting")
 		d.confirmNoneCame(d.motion)

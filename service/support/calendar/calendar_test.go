@@ -51,6 +51,10 @@ func each(t *testing.T, test func(t *testing.T, s *calendar.Service)) {
 
 func TestPeriodsEndWhereTheLawSays(t *testing.T) {
 	each(t, func(t *testing.T, s *calendar.Service) {
+		workingDays := func(ctx context.Context, from quantity.Date, n int) (term.End, error) {
+			c, err := calendar.Load(s.DB.Read(ctx), from)
+			return c.WorkingDays(from, n), err
+		}
 		for _, c := range []struct {
 			reckon      func(context.Context, quantity.Date, int) (term.End, error)
 			from        quantity.Date
@@ -58,13 +62,13 @@ func TestPeriodsEndWhereTheLawSays(t *testing.T) {
 			want        quantity.Date
 			provisional bool
 		}{
-			{s.WorkingDays, "2026-09-18", 5, "2026-09-24", false},
-			{s.WorkingDays, "2026-09-30", 5, "2026-10-13", false},
-			{s.WorkingDays, "2026-02-12", 5, "2026-02-26", false},
-			{s.WorkingDays, "2026-04-30", 15, "2026-05-25", false},
-			{s.WorkingDays, "2026-11-23", 5, "2026-11-30", false},
-			{s.WorkingDays, "2026-12-30", 1, "2026-12-31", false},
-			{s.WorkingDays, "2026-12-30", 5, "2027-01-07", true},
+			{workingDays, "2026-09-18", 5, "2026-09-24", false},
+			{workingDays, "2026-09-30", 5, "2026-10-13", false},
+			{workingDays, "2026-02-12", 5, "2026-02-26", false},
+			{workingDays, "2026-04-30", 15, "2026-05-25", false},
+			{workingDays, "2026-11-23", 5, "2026-11-30", false},
+			{workingDays, "2026-12-30", 1, "2026-12-31", false},
+			{workingDays, "2026-12-30", 5, "2027-01-07", true},
 			{s.PublicityEnd, "2026-09-24", 7, "2026-10-08", false},
 			{s.PublicityEnd, "2026-09-16", 10, "2026-09-28", false},
 			{s.PublicityEnd, "2026-09-13", 7, "2026-09-20", false},
