@@ -13,7 +13,7 @@ import (
 
 // holdDividedAssembly has nine owners take part, of whom one with 60 m² opposes the rules.
 func (v *twelveOwners) holdDividedAssembly() {
-	v.holdAssembly(fields{"live_tally": "full"}, nil)
+	v.holdAssembly(fields{"live_tally": "full", "door_list": false}, nil)
 	v.enterAll(append([]string{""}, clearTicks[1:]...))
 	answers := v.answers(clearTicks[0])
 	answers[0]["choice"] = "oppose"

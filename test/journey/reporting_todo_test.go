@@ -2,6 +2,7 @@ package journey
 
 import (
 	"context"
+	"encoding/json"
 	"net/url"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/voting/doors"
 )
 
 // TestABuildingIsAGridOfDoors goes through what can happen at a door, and
@@ -130,7 +132,7 @@ func TestWhatWaitsToday(t *testing.T) {
 				t.Errorf("%s: %v, want %v", code, counted(todo)[code], n)
 			}
 		}
-		left := s.Get(s.clerk, staff+"/households?open=true").Want(200).Number("total")
+		left := s.countDoorsLeft(staff)
 		none, remind := s.Get(s.clerk, staff+"/voters?status=none").Want(200).Number("total"),
 			s.Get(s.clerk, staff+"/reminders").Want(200).Number("total")
 		if left != want["doors"] || none != want["doors"] || remind != want["doors"] {
@@ -199,4 +201,21 @@ func (s *street) aGridAndADepartmentSeeTheirOwn(motion string, voters []any) {
 			s.T.Errorf("a department has %s to do", code)
 		}
 	}
+}
+
+// countDoorsLeft counts the voters on a motion's door plan who have neither taken part nor handed in a paper.
+func (s *street) countDoorsLeft(motionPath string) float64 {
+	var plan doors.Plan
+	apitest.Check(s.T, json.Unmarshal(s.Get(s.clerk, motionPath+"/doors?building=*").Want(200).Raw, &plan))
+	left := map[string]bool{}
+	for _, unit := range plan.Units {
+		for _, floor := range unit.Floors {
+			for _, home := range floor.Homes {
+				if home.State != doors.TookPart && home.State != doors.Unconfirmed {
+					left[home.VoterID] = true
+				}
+			}
+		}
+	}
+	return float64(len(left))
 }
