@@ -133,7 +133,7 @@ func checkReleasedBackup(t *testing.T, folder, name, passphrase string) {
 				if removedFromAPI.has(a.Path + " ") {
 					continue
 				}
-				got := client.Get(recorded.Tokens[a.Who], a.Path).Want(http.StatusOK)
+				got := readAgain(client, recorded.Tokens[a.Who], a.Path)
 				if a.Path == "/api/v1/inbox" {
 					dropHeldVotes(a.Body.(map[string]any), got.Body)
 				}
@@ -209,6 +209,17 @@ func checkReleasedWays(t *testing.T, h *apitest.App, recorded recording, release
 			t.Errorf("%s is at %q, want %q", name, got[name], want)
 		}
 	}
+}
+
+// readAgain requests what a release answered at a path. The signatures on a lift plan are now a part of its page.
+func readAgain(client *apitest.App, token, path string) apitest.Answer {
+	plan, isAgreement := strings.CutSuffix(path, "/agreement")
+	if !isAgreement {
+		return client.Get(token, path).Want(http.StatusOK)
+	}
+	page := client.Get(token, plan+"/page").Want(http.StatusOK)
+	page.Body = page.At("agreement").(map[string]any)
+	return page
 }
 
 // checkReleasedAgreement prints a restored lift's agreement, which has the clauses of its release and no later one.

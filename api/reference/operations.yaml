@@ -225,8 +225,6 @@ tasks:
         errors: [not_your_home, owner_has_answered, owners_only, plan_outdated, agreement_signed, money_came_in]
       - id: get-units-unit_id-lift-intents
         summary: 查看邻居意向的汇总（满五户后）
-      - id: get-units-unit_id-lift-plans
-        summary: 列出本单元的电梯方案
       - id: get-lift-plans-id
         summary: 查看电梯方案和各户分摊
       - id: get-lift-plans-id-my-share
@@ -247,8 +245,6 @@ tasks:
         errors: [not_occupied, not_your_home, other_variant_in_force]
       - id: get-lift-plans-id-drawings-file_id
         summary: 查看电梯方案的图纸
-      - id: get-lift-plans-id-steps
-        summary: 查看加装电梯的办理进度
   - name: 公告和会议
     description: 阅读、提异议、签到
     operations:
@@ -289,8 +285,6 @@ tasks:
         summary: 下载改造方案
       - id: get-schemes-id-files-file_id
         summary: 下载方案的图纸
-      - id: get-schemes-id-versions
-        summary: 列出方案已公布的版本
       - id: get-schemes-id-versions-n-diff
         summary: 比较方案的两个版本
       - id: get-schemes-id-suggestions

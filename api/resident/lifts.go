@@ -31,8 +31,6 @@ func (h *handlers) registerLifts(a *api.API) {
 		"the neighbours' intents as counts, once five have answered")), h.listLiftIntents)
 	api.HandleOn(a, h.inUnit(newRoute(http.MethodPost, "/units/{unit_id}/lift-campaigns", tag,
 		"start a campaign for a lift in one's stairwell")), h.startCampaign)
-	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-plans", tag,
-		"list the lift plans proposed to one's stairwell")), h.liftPlans)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}", tag, "a lift plan with every home's share")), h.showLift)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/my-share", tag,
 		"what one's home pays under each lift plan, and how that is computed")), h.myShare)
@@ -40,10 +38,6 @@ func (h *handlers) registerLifts(a *api.API) {
 		h.readAgreement)
 	api.HandleOn(a, h.onAgreement(getRoute("/lift-plans/{id}/agreement", tag, "the agreement on this version, as text")),
 		h.transcribeAgreement)
-	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/steps", tag, "the official steps and how far they have come")),
-		func(ctx context.Context, p *lifts.SeenPlan, _ *LiftPath) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
-			return liftbody.LiftSteps(h.Lifts.Steps(ctx, p.LiftPlan))
-		})
 	sign := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/agreement/{property_id}", tag,
 		"sign the cost agreement on this version"), h.tieToPlanHome)
 	api.HandleOn(a, sign, func(ctx context.Context, tie *registry.BoundHome,
@@ -168,15 +162,6 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 		return nil, err
 	}
 	return h.unitIntents(ctx, in.UnitID, []registry.BoundHome{*tie})
-}
-
-func (h *handlers) liftPlans(ctx context.Context, ties []registry.BoundHome,
-	in *UnitPath) (*api.Body[api.List[liftbody.LiftPlanBody]], error) {
-	plans, err := h.Lifts.PlansFor(ctx, in.UnitID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(plans, func(p lifts.Plan) liftbody.LiftPlanBody { return newPlanBody(&p, ties) })), nil
 }
 
 // LiftPath is the path parameter {id}. It identifies a lift plan, but routes for pledges, collections and the like also

@@ -18,7 +18,6 @@ func (h *handlers) registerSchemes(a *api.API) {
 		return api.On(r, api.ByID(h.Schemes.FindForResident))
 	}
 	api.HandleOn(a, seen(getRoute("/schemes/{id}", tag, "a published version of a scheme")), h.showScheme)
-	api.Handle(a, seen(getRoute("/schemes/{id}/versions", tag, "the published versions")), h.schemeVersions)
 	api.HandleOn(a, seen(getRoute("/schemes/{id}/versions/{n}/diff", tag,
 		"the differences between a published version and an earlier one")), h.schemeDiff)
 	api.HandleOn(a, seen(getRoute("/schemes/{id}/scheme.pdf", tag, "a published version, A4")), h.printScheme)
@@ -55,15 +54,6 @@ func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 		return nil, err
 	}
 	return schemebody.SchemeOf(ctx, h.Schemes, v, v.Scheme.Published)
-}
-
-func (h *handlers) schemeVersions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
-	rows, err := h.Schemes.Versions(ctx, in.ID, true)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, schemebody.SchemeVersion)), nil
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {

@@ -149,9 +149,9 @@ func (s *Street) signHome(ctx context.Context, p *model.LiftPlan, d lifts.Declar
 			return err
 		}
 	}
-	if _, err := s.Lifts.Enter(ctx, s.clerk, p.ID, d); err != nil {
+	sheet, err := s.Lifts.EnterSheet(ctx, s.clerk, p.ID, []lifts.Declaration{d}, nil)
+	if err != nil {
 		return err
 	}
-	_, err := s.Lifts.Confirm(ctx, s.colleague, p.ID, d.PropertyID, d.Kind)
-	return err
+	return s.Lifts.ConfirmSheet(ctx, s.colleague, p.ID, sheet)
 }

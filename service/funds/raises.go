@@ -110,13 +110,15 @@ func (s *Service) RaiseOf(ctx context.Context, caller model.Caller, id string) (
 	return r, err
 }
 
-// Raises returns one page of the payments into a home's maintenance fund account, oldest first, and their total number.
-func (s *Service) Raises(ctx context.Context, propertyID string, offset, limit int) ([]model.FundRaise, int64, error) {
-	return store.Page[model.FundRaise](s.DB.Read(ctx), store.List{
-		Of: "what was raised for home " + propertyID, Columns: "*", From: "FROM fund_raises WHERE property_id = ?",
-		Order: "entered_at, id",
-		Args:  []any{propertyID},
-	}, offset, limit)
+// Raises returns the payments into a home's maintenance fund account, oldest first.
+func (s *Service) Raises(ctx context.Context, propertyID string) ([]model.FundRaise, error) {
+	var rows []model.FundRaise
+	err := s.DB.Read(ctx).Raw("SELECT * FROM fund_raises WHERE property_id = ? ORDER BY entered_at, id", propertyID).
+		Scan(&rows).Error
+	if err != nil {
+		return nil, fmt.Errorf("list the refills of home %s: %w", propertyID, err)
+	}
+	return rows, nil
 }
 
 // CheckRaise performs the second person's check (复核) of a payment into a home's maintenance fund (续筹), and books it. It

@@ -272,17 +272,3 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 
 // ErrVoted means that the owners have already voted on this version of the lift plan.
 var ErrVoted = fault.New(fault.Conflict, "plan_voted", "这一版方案已经表决，如需重新表决请先修改方案")
-
-// CheckHomeInPlan returns fault.ErrNotFound unless the current version of a lift plan includes the home.
-func (s *Service) CheckHomeInPlan(ctx context.Context, p *model.LiftPlan, propertyID string) error {
-	var n int
-	err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM lift_shares WHERE plan_id = ? AND version = ? AND property_id = ?",
-		p.ID, p.Version, propertyID).Scan(&n).Error
-	if err != nil {
-		return fmt.Errorf("find a home of lift plan %s: %w", p.ID, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
-}

@@ -101,7 +101,7 @@ func (s *Service) EnterSheet(ctx context.Context, caller model.Caller, planID st
 		}
 		id := store.NewID()
 		for i, d := range homes {
-			if _, _, err := s.enterPaper(tx, caller, planID, d, id); err != nil {
+			if err := s.enterPaper(tx, caller, planID, d, id); err != nil {
 				return "", locateOnSheet(err, i)
 			}
 		}

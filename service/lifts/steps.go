@@ -40,11 +40,6 @@ func StepFiles(planID string, step model.Step) model.About {
 	return model.About{Type: "lift_step", ID: planID + "/" + string(step)}
 }
 
-// Steps returns the official steps of a lift plan in order, with their progress.
-func (s *Service) Steps(ctx context.Context, p *model.LiftPlan) ([]StepProgress, error) {
-	return s.readSteps(s.DB.Read(ctx), p)
-}
-
 func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, error) {
 	state, err := s.StateIn(tx, p.ID, 0)
 	if err != nil {
@@ -53,7 +48,7 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	return s.StepsIn(tx, state)
 }
 
-// StepsIn returns the official steps of a lift plan like Steps, using a current state that has already been read.
+// StepsIn returns the official steps of a lift plan in order, with their progress, given its current state.
 func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	p := &state.Plan.Plan
 	var rows []model.LiftStep

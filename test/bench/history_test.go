@@ -80,8 +80,9 @@ func (w *pastWork) payForLift(homes []ownedHome) *funds.Purpose {
 	}
 	w.Post(w.token, "/api/v1/staff/motions/"+m.ID+"/close", object{"reason": "全部收齐"}).Want(http.StatusOK)
 	for _, home := range homes {
-		must(w.Lifts.Enter(ctx, w.first, plan, lifts.Declaration{PropertyID: home.ID, Version: 1, Kind: model.LiftAgreement, Accept: true, SignedOn: w.today()}))
-		must(w.Lifts.Confirm(ctx, w.second, plan, home.ID, model.LiftAgreement))
+		signed := lifts.Declaration{PropertyID: home.ID, Version: 1, Kind: model.LiftAgreement, Accept: true, SignedOn: w.today()}
+		sheet := must(w.Lifts.EnterSheet(ctx, w.first, plan, []lifts.Declaration{signed}, nil))
+		apitest.Check(w.b, w.Lifts.ConfirmSheet(ctx, w.second, plan, sheet))
 	}
 	purpose := must(w.Funds.PurposeOf(ctx, w.first, model.Purpose{Type: model.ForLift, ID: plan}, ""))
 	pledges, _, err := w.Funds.PledgesTo(ctx, purpose.Purpose, 0, len(homes))

@@ -50,8 +50,6 @@ var unmeasured = map[string]string{
 	"county/staff/search?kind=home&q=1-2-301": "the county may not search for homes",
 	"staff/bank-lists/{id}?":                  "the generated county has no bank lists",
 	"motions/{id}/papers?":                    "the resident is no scrutineer",
-	"lift-plans/{id}/steps?":                  "the resident's unit has no lift plan",
-	"schemes/{id}/versions?":                  "the resident's estate has no scheme",
 	"schemes/{id}/suggestions?":               "the resident's estate has no scheme",
 
 	"motions/{id}/participation?":                  "the vote shows no list of doors",

@@ -127,7 +127,7 @@ func TestMembersChangeAndATermEnds(t *testing.T) {
 		e.Put(e.clerk, e.path+"/management", self).Want(200)
 		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(fields{"estate_id": e.id})).Want(201).Text("id")
 		lacksManagement := func() bool {
-			return strings.Contains(string(e.Get(e.clerk, project+"/page").Want(200).Raw), `"code":"management"`)
+			return strings.Contains(string(e.Get(e.clerk, project).Want(200).Raw), `"code":"management"`)
 		}
 		e.waitDays(365)
 		if lacksManagement() {
@@ -289,7 +289,7 @@ func TestOnlyTheSchemeAndTheLiftThatWonHavePassed(t *testing.T) {
 		question["kind"] = "special"
 		e.hold("B B B A", question)
 		for i, want := range []string{"not_passed", "passed"} {
-			if got := e.Get(e.clerk, lifts+"/"+plans[i]+"/agreement").Want(200); got.Text("verdict") != want {
+			if got := e.readLiftPart(plans[i], "agreement"); got.Text("verdict") != want {
 				t.Errorf("variant %d: %s", i+1, got.Raw)
 			}
 		}

@@ -108,7 +108,7 @@ func TestDecisionAnnulledOpensNoFund(t *testing.T) {
 		})
 		ending := m.annulDecision(lift)
 		ending.Has("协议和认缴随表决失效")
-		m.Get(m.clerk, lifts+"/"+m.plan+"/agreement").Has(`"verdict":"annulled"`)
+		m.readLiftPart(m.plan, "agreement").Has(`"verdict":"annulled"`)
 		m.pledge(4, nil).Code(409, "motion_not_passed")
 		m.Post(m.clerk, decisionPath+lift+"/ask-again", nil).Code(409, "ask_on_plan")
 		lapsed := m.status(pledge)
@@ -261,6 +261,6 @@ func TestDecisionDraftMovesWithItsQuestionnaire(t *testing.T) {
 		if got := e.Put(e.clerk, decisionPath+id, e.motionFor("别处小区", onLift)).Want(200); got.At("version_sm3") != nil {
 			t.Errorf("%s", got.Raw)
 		}
-		e.Get(e.clerk, plan+"/agreement").Has(`"verdict":"none"`)
+		wantAt(t, e.Get(e.clerk, plan+"/page").Want(200), "none", "agreement", "verdict")
 	})
 }

@@ -120,7 +120,7 @@ func TestADenialAfterTheSealCanCloseTheGates(t *testing.T) {
 		w.wantWay("变迁里", "vote annul_or_uphold")
 		w.wantTurnout(motion, 3)
 		project := projects + "/" + w.Post(w.clerk, projects, w.renewal(fields{"estate_id": w.estates["变迁里"]})).Want(201).Text("id")
-		isGateShut := func() bool { return strings.Contains(string(w.Get(w.clerk, project+"/page").Raw), `"code":"scheme"`) }
+		isGateShut := func() bool { return strings.Contains(string(w.Get(w.clerk, project).Raw), `"code":"scheme"`) }
 		task := w.endings(1).Text("items", 0, "tasks", 0, "id")
 		w.act(w.clerk, strike, "tasks/"+task+"/complete").Code(409, "decision_challenged")
 		upheld := w.Post(w.clerk, decisionPath+motion+"/uphold", fields{"reason": "两户已书面追认"}).Want(200)

@@ -102,10 +102,11 @@ func TestOwnersAreToldOfSignaturesAndPledges(t *testing.T) {
 		d.enable(object{"entered.id": "1003"})
 		d.Post(d.clerk, staffHomes+f.home(1)+"/transfer", object{"transferred_on": d.today(), "reason": "买卖",
 			"owners": []any{object{"name": "测试买家", "phone": smsNumber(1)}}}).Want(200)
+		colleague := d.Staff(model.RoleStreet, apitest.Street)
 		for _, i := range []int{0, 1, 1} {
-			d.Post(d.clerk, f.path("/agreement/"+f.home(i)), object{"agreement_version": 1, "accept": true,
-				"signed_on": d.today(), "scan_file_ids": []string{d.paperPicture(t)}}).Want(201)
+			sheet := d.Post(d.clerk, f.path("/sheets"), d.newSheet(f.home(i), 1)).Want(201).Text("id")
 			apitest.Check(t, d.SMS.SendDue(t.Context()))
+			d.Post(colleague, f.path("/sheets/"+sheet+"/confirm"), nil).Want(204)
 		}
 		d.wantMessage(f.owners[0], "signature_entered", "：同意", "60,000.00元", denialAdvice)
 		// The first home's binding names neither of its co-owners, so both get an SMS. The second's two papers make one.

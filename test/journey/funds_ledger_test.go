@@ -356,7 +356,7 @@ func TestTheMaintenanceFundIsRaisedAfterASpecialVote(t *testing.T) {
 		again := raise(nil).Want(201).Text("id") // the paper may be entered anew
 		m.Post(m.colleague, "/api/v1/staff/fund-raises/"+again+"/reject", map[string]any{"reason": "金额不符"}).Want(200)
 		m.Post(m.colleague, "/api/v1/staff/fund-raises/"+again+"/check", nil).Code(409, "voucher_checked")
-		if got := m.Get(m.clerk, fund+"/raises").Want(200); got.Number("total") != 3 {
+		if got := m.Get(m.clerk, strings.TrimSuffix(fund, "maintenance-fund")+"page").Want(200); len(got.Items("raised")) != 3 {
 			t.Errorf("%s", got.Raw)
 		}
 	})

@@ -69,7 +69,7 @@ func TestATenantReadsNeitherTheShareNorTheLandlordsNo(t *testing.T) {
 
 		l.sayUnwilling(l.owners[0], l.plan, 0, 1).Want(200)
 		l.Put(l.owners[0], plan+"/agreement/"+l.home(0), fields{"agreement_version": 1, "accept": false}).Want(200)
-		for _, path := range []string{plan, plan + "/my-share", unit + "/lift-plans", unit + "/lift-intents",
+		for _, path := range []string{plan, plan + "/my-share", unit + "/lift-intents",
 			"/api/v1/me/home", "/api/v1/inbox", "/api/v1/me/data", ownPledges} {
 			l.Get(tenant, path).Want(200).Lacks("6000000", "60,000", `"will_pay":"no"`, `"refused"`, `"accept"`)
 		}

@@ -44,7 +44,7 @@ func TestASettledSurplusGoesBackAndIsNoDebt(t *testing.T) {
 		l.enter(l.pledges[0], "receipts", "cash", 1).Code(409, "above_pledge")
 		l.wantClosed()
 		l.wantTasks()
-		if l.Get(l.clerk, l.at("/agreement")).At("in_force") != true || l.ledger().Number("overview", "pledged_fen") != 27_000_000 {
+		if l.readLiftPart(l.plan, "agreement").At("in_force") != true || l.ledger().Number("overview", "pledged_fen") != 27_000_000 {
 			t.Errorf("the agreement fell, or money seems missing: %s", l.ledger().Raw)
 		}
 		if words := printedWords(t, l.Get(l.clerk, one+"/sheet.pdf")); !strings.Contains(words, "10160,000.0054,000.0060,000.006,000.00") {

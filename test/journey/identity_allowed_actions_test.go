@@ -142,10 +142,9 @@ func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
 		path := lifts + "/" + s.Post(s.clerk, lifts, w.variant(nil)).Want(201).Text("id")
 		top := w.home(len(w.homes) - 1)
-		sign := func(token string) apitest.Answer {
-			return s.Post(token, path+"/agreement/"+top, map[string]any{"agreement_version": 1, "accept": true,
-				"signed_on": s.day(0), "scan_file_ids": []string{s.paperPicture(t)}})
-		}
+		sign := func(token string) apitest.Answer { return s.Post(token, path+"/sheets", s.newSheet(top, 1)) }
+		sheet := "none"
+		confirm := func(token string) apitest.Answer { return s.Post(token, path+"/sheets/"+sheet+"/confirm", nil) }
 		edit := func(token, title string, cost int) apitest.Answer {
 			body := w.variant(map[string]any{"title": title, "cost_fen": cost, "reason": "询价"})
 			delete(body, "unit_id")
@@ -162,12 +161,12 @@ func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
 				"confirm_revision":  func() apitest.Answer { return s.Post(token, path+"/revision/confirm", nil) },
 				"drop_revision":     func() apitest.Answer { return s.Do(http.MethodDelete, token, path+"/revision", nil) },
 				"enter_signature":   func() apitest.Answer { return sign(token) },
-				"confirm_signature": func() apitest.Answer { return s.Post(token, path+"/agreement/"+top+"/confirm", nil) },
+				"confirm_signature": func() apitest.Answer { return confirm(token) },
 			}, want...)
 		}
 		free := []string{"edit", "withdraw", "hear", "note_step", "tie_motion", "enter_signature"}
 		holds(s.clerk, free...)
-		sign(s.clerk).Want(201)
+		sheet = sign(s.clerk).Want(201).Text("id")
 		page := s.Get(colleague, path+"/page").Want(200)
 		if !contains(page.Items("variants", "items", 0, "allowed"), "confirm_signature") ||
 			page.Number("variant_agreements", 0, "waiting") != 1 || len(page.Items("variant_agreements")) != 1 {
@@ -175,7 +174,7 @@ func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
 		}
 		holds(s.clerk, free...)
 		holds(colleague, append(free, "confirm_signature")...)
-		s.Post(colleague, path+"/agreement/"+top+"/confirm", nil).Want(200)
+		confirm(colleague).Want(204)
 		edit(s.clerk, "方案一", 60000000).Want(200)
 		holds(s.clerk, append(free, "drop_revision")...)
 		holds(colleague, append(free, "drop_revision", "confirm_revision")...)

@@ -152,7 +152,7 @@ func TestLiftJoinerWhoseSignatureIsStruckClaimsAllHePaid(t *testing.T) {
 			l.pay(0, 0, 0, 0, 0, 25_000)
 			l.pay(-5_000)
 			l.strike(5, "signature")
-			l.Get(l.clerk, l.at("/agreement")).Has(`"in_force_version":1`)
+			l.readLiftPart(l.plan, "agreement").Has(`"in_force_version":1`)
 			want := allSix(homeMoney{})
 			want[5] = homeMoney{claim: 25_000, due: 20_000}
 			l.wantMoney(want...)

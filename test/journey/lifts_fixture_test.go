@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -362,7 +363,7 @@ func (f *fiveHomes) another(own map[int]fields) *fiveHomes {
 
 func (f *fiveHomes) path(rest string) string { return lifts + "/" + f.plan + rest }
 
-func (f *fiveHomes) agreement() apitest.Answer { return f.Get(f.clerk, f.path("/agreement")).Want(200) }
+func (f *fiveHomes) agreement() apitest.Answer { return f.readLiftPart(f.plan, "agreement") }
 
 func (f *fiveHomes) declare(kind string, i int, accept bool) apitest.Answer {
 	return f.Put(f.owners[i], "/api/v1/lift-plans/"+f.plan+"/"+kind+"/"+f.home(i),
@@ -498,6 +499,24 @@ func (w *stairwell) variant(more map[string]any) map[string]any {
 }
 
 const lifts = "/api/v1/staff/lift-plans"
+
+// readLiftPart returns one member of a lift plan's page, such as its agreement or its steps.
+func (s *street) readLiftPart(plan, name string) apitest.Answer {
+	s.T.Helper()
+	page := s.Get(s.clerk, lifts+"/"+plan+"/page").Want(200)
+	var members map[string]json.RawMessage
+	apitest.Check(s.T, json.Unmarshal(page.Raw, &members))
+	part := apitest.Answer{T: s.T, Status: page.Status, Raw: members[name]}
+	apitest.Check(s.T, json.Unmarshal(part.Raw, &part.Body))
+	return part
+}
+
+// newSheet returns the entry of a cost agreement that one home signed on paper today.
+func (s *street) newSheet(home string, version int) fields {
+	return fields{"kind": "agreement", "agreement_version": version, "accept": true,
+		"homes":         []fields{{"property_id": home, "signed_on": s.day(0)}},
+		"scan_file_ids": []string{s.paperPicture(s.T.(*testing.T))}}
+}
 
 // votes has the stairwell's owners decide on a variant, all in favour.
 func (w *stairwell) votes(plan string, owners []string, tie func(apitest.Answer)) {

@@ -23,10 +23,10 @@ func TestLiftJoiningKeepsVoteAndSignatures(t *testing.T) {
 		f.agreeAndPay()
 		f.publicity("供电局家属院", fields{"subject": "lift_scheme", "publicity_days": 10,
 			"about": fields{"type": "lift_plan", "id": f.plan, "version": 1}})
-		steps := f.Get(f.clerk, f.path("/steps")).Want(200)
+		steps := f.readLiftPart(f.plan, "steps")
 		f.revise(f.terms(6, nil))
 		f.confirmRevision().Want(200)
-		f.Get(f.clerk, f.path("/steps")).Has(string(steps.Raw))
+		f.readLiftPart(f.plan, "steps").Has(string(steps.Raw))
 		f.wantForce(1, 5)
 		f.wantAgreed(1, 0)
 		f.declare("agreement", 0, false).Code(409, "agreement_formed")

@@ -28,7 +28,7 @@ func (l *liftAccount) signOnOldSheet(homes ...int) {
 
 func (l *liftAccount) wantStanding(verdict string, isInForce bool) {
 	l.T.Helper()
-	if a := l.Get(l.clerk, l.at("/agreement")).Want(200); a.Text("verdict") != verdict || a.At("in_force") != isInForce {
+	if a := l.readLiftPart(l.plan, "agreement"); a.Text("verdict") != verdict || a.At("in_force") != isInForce {
 		l.T.Errorf("the verdict is %s, in force: %v; want %s, %v", a.Text("verdict"), a.At("in_force"), verdict, isInForce)
 	}
 }
@@ -97,7 +97,7 @@ func TestAVoteHeldHereOutranksALiftsRecord(t *testing.T) {
 			l.signOnOldSheet(0, 1, 2, 3, 4, 5)
 			refuse(l)
 			l.wantStanding(c.recordFirst, false)
-			l.wantMention(l.clerk, l.at("/agreement"), `"lapsed"`, true)
+			l.readLiftPart(l.plan, "agreement").Has(`"lapsed"`)
 
 			l = newPlannedLift(h, sixOf(50_000)...)
 			refuse(l)

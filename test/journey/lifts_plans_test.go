@@ -119,7 +119,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 			mine.Number("if_more_join", 0, "share_fen") >= mine.Number("share_fen") {
 			t.Errorf("%s", mine.Raw)
 		}
-		if n := len(s.Get(owners[1], unit+"/lift-plans").Want(200).Items("items")); n != 2 {
+		if n := len(s.Get(owners[1], "/api/v1/lift-plans/"+id+"/my-share").Want(200).Items("variants")); n != 2 {
 			t.Errorf("%d variants", n)
 		}
 		s.Get(owners[5], "/api/v1/lift-plans/"+id+"/my-share?property_id="+w.home(4)).Code(403, "not_your_home")
@@ -161,7 +161,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 		}
 		s.Put(owners[2], sign(2), yes).Code(409, "agreement_outdated")
 		yes["agreement_version"], no["agreement_version"] = 2, 2
-		state := func() apitest.Answer { return s.Get(s.clerk, lifts+"/"+id+"/agreement").Want(200) }
+		state := func() apitest.Answer { return s.readLiftPart(id, "agreement") }
 		if got := state(); got.Number("signed") != 0 || got.Number("version") != 2 {
 			t.Errorf("a new version needs new signatures: %s", got.Raw)
 		}
@@ -172,26 +172,24 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 		s.exec("UPDATE properties SET tenure = 'unit' WHERE id = ?", w.home(3))
 		s.Put(owners[3], sign(3), yes).Code(403, "writing_required")
 		today := h.Now().In(time.FixedZone("", 8*3600)).Format(time.DateOnly)
-		paper := map[string]any{"agreement_version": 2, "accept": true, "signed_on": today,
-			"scan_file_ids": []string{s.paperPicture(t)}}
-		office := lifts + "/" + id + "/agreement/" + w.home(3)
-		s.Post(s.clerk, office+"/confirm", nil).Code(409, "nothing_signed")
-		entered := s.Post(s.clerk, office, paper).Want(201)
-		if entered.Text("status") != "unconfirmed" || state().Number("waiting") != 1 {
-			t.Errorf("%s", entered.Raw)
+		paper := s.newSheet(w.home(3), 2)
+		sheets := lifts + "/" + id + "/sheets"
+		entered := s.Post(s.clerk, sheets, paper).Want(201)
+		if got := state(); got.Text("homes", 3, "paper", "status") != "unconfirmed" || got.Number("waiting") != 1 {
+			t.Errorf("%s", got.Raw)
 		}
-		s.Post(s.clerk, office+"/confirm", nil).Code(403, "own_signature")
+		confirm := sheets + "/" + entered.Text("id") + "/confirm"
+		s.Post(s.clerk, confirm, nil).Code(403, "own_signature")
 		s.wantLeftToOthers(s.clerk, "lift_papers")
 		colleague := h.Staff(model.RoleStreet, apitest.Street)
-		s.Get(colleague, lifts+"/"+id+"/signatures/"+entered.Text("id")+"/scans/"+
-			paper["scan_file_ids"].([]string)[0]).Want(200)
-		s.Get(colleague, lifts+"/"+equal+"/signatures/"+entered.Text("id")+"/scans/"+
-			paper["scan_file_ids"].([]string)[0]).Code(404, "not_found")
-		if done := s.Post(colleague, office+"/confirm", nil).Want(200); done.Text("status") != "signed" {
-			t.Errorf("%s", done.Raw)
-		}
-		paper["signed_on"] = "2020-01-01"
-		s.Post(s.clerk, office, paper).Code(422, "invalid_request")
+		scan := "/signatures/" + entered.Text("id") + "/scans/" + entered.Text("scan_file_ids", 0)
+		s.Get(colleague, lifts+"/"+id+scan).Want(200)
+		s.Get(colleague, lifts+"/"+equal+scan).Code(404, "not_found")
+		s.Post(colleague, confirm, nil).Want(204)
+		wantAt(t, state(), "signed", "homes", 3, "agreement", "status")
+		s.Post(colleague, confirm, nil).Code(409, "nothing_signed")
+		paper["homes"] = []fields{{"property_id": w.home(3), "signed_on": "2020-01-01"}}
+		s.Post(s.clerk, sheets, paper).Code(422, "invalid_request").Has("body.homes[0].signed_on")
 		for i := range w.homes {
 			if i != 3 {
 				s.Put(owners[i], sign(i), yes).Want(200)
@@ -209,7 +207,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 			"property_id": "none"}).Code(422, "invalid_request")
 		s.Post(s.clerk, lifts+"/"+id+"/hearings", map[string]any{"text": "x", "heard_on": "2090-01-01"}).Code(422,
 			"invalid_request")
-		if heard := s.Get(s.clerk, lifts+"/"+id+"/hearings").Want(200); heard.Text("items", 0, "text") != "担心一楼采光" ||
+		if heard := s.readLiftPart(id, "hearings"); heard.Text("items", 0, "text") != "担心一楼采光" ||
 			heard.Text("items", 0, "label") == "" {
 			t.Errorf("%s", heard.Raw)
 		}
@@ -257,7 +255,7 @@ func TestWhatTheOwnersRefuseNobodySigns(t *testing.T) {
 		})
 		yes := map[string]any{"agreement_version": 1, "accept": true}
 		s.Put(owner, "/api/v1/lift-plans/"+id+"/agreement/"+w.home(2), yes).Code(409, "motion_not_passed")
-		if got := s.Get(s.clerk, lifts+"/"+id+"/agreement").Want(200); got.Text("verdict") != "not_passed" {
+		if got := s.readLiftPart(id, "agreement"); got.Text("verdict") != "not_passed" {
 			t.Errorf("%s", got.Raw)
 		}
 	})

@@ -27,7 +27,7 @@ func TestATypingErrorUndoesNothing(t *testing.T) {
 			m.Put(m.clerk, lifts+"/"+m.plan+"/motion", map[string]any{"motion_id": vote.Text("id")}).Want(204)
 		})
 		before := m.Get(m.clerk, lifts+"/"+m.plan).Want(200)
-		state := func() apitest.Answer { return m.Get(m.clerk, lifts+"/"+m.plan+"/agreement").Want(200) }
+		state := func() apitest.Answer { return m.readLiftPart(m.plan, "agreement") }
 		signed := state().Number("signed")
 		if state().At("in_force") != true || signed == 0 {
 			t.Fatalf("%s", state().Raw)
@@ -45,7 +45,7 @@ func TestATypingErrorUndoesNothing(t *testing.T) {
 		if got := state(); got.Number("signed") != signed || got.At("in_force") != true {
 			t.Errorf("a title undid what was signed: %s", got.Raw)
 		}
-		if list := m.Get(m.owners[2], "/api/v1/units/"+m.unit+"/lift-plans").Want(200); list.Text("items", 0,
+		if list := m.Get(m.owners[2], "/api/v1/lift-plans/"+m.plan+"/my-share").Want(200); list.Text("variants", 0,
 			"title") != change["title"] {
 			t.Errorf("%s", list.Raw)
 		}

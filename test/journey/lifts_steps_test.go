@@ -29,7 +29,7 @@ func TestAStepIsDoneWhenItsGatesAreMet(t *testing.T) {
 				t.Errorf("%s: %s", step, got.Raw)
 			}
 		}
-		if list := m.Get(m.owners[1], "/api/v1/lift-plans/"+m.plan+"/steps").Want(200); list.Number("total") != 15 ||
+		if list := m.readLiftPart(m.plan, "steps"); list.Number("total") != 15 ||
 			list.Text("items", 0, "status") != "waiting" {
 			t.Errorf("%s", list.Raw)
 		}

@@ -81,7 +81,7 @@ func TestOnlyTheOfficeReadsRepresentativesAndOtherSavesKeepThem(t *testing.T) {
 			t.Errorf("a name is stored in plain text or reported: %s", text)
 		}
 		for _, reader := range []string{housing, h.Staff(model.RoleCounty, apitest.Street[:6])} {
-			for _, page := range []string{path, path + "/page", path + "/corrections"} {
+			for _, page := range []string{path, path + "/corrections"} {
 				s.wantMention(reader, page, summary, true)
 				s.wantMention(reader, page, "虚构", false)
 			}
@@ -122,7 +122,8 @@ func TestAPaperThatNamesResidentsStaysWithTheOffice(t *testing.T) {
 			s.Get(housing, record+file).Code(403, "paper_confidential")
 			for _, reader := range others {
 				s.Get(reader, page).Code(403, "paper_confidential")
-				s.wantMention(reader, path+"/page", "虚构", false)
+				s.wantMention(reader, path, "虚构", false)
+				s.wantMention(reader, path+"/papers", "虚构", false)
 				if text := printedWords(t, s.Get(reader, path+"/handover-record.pdf")); strings.Contains(text, "虚构") {
 					t.Errorf("the handover record has the title: %s", text)
 				}

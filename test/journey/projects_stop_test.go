@@ -53,7 +53,7 @@ func TestAStoppedProjectKeepsItsHistoryAndEndsItsReminders(t *testing.T) {
 			s.Post(s.clerk, path+to, body).Code(409, "project_stopped")
 		}
 		s.Put(s.clerk, path, s.renewal(nil)).Code(409, "project_stopped")
-		s.Get(s.clerk, path+"/page").Has("管网开挖")
+		s.Get(s.clerk, path+"/reports").Has("管网开挖")
 		s.Get(s.clerk, path).Has(`"allowed":["add_paper"]`)
 		s.Get(owner, works).Has("stopped_on")
 		s.Get(owner, "/api/v1/inbox").Has("资金没有落实").Lacks("内部的理由")

@@ -40,7 +40,7 @@ func TestMistakenRecordsLeaveTheirListsAndStayInTheHistory(t *testing.T) {
 			{"project-problems", of("projects"), "/problems", "井盖松动"},
 			{"project-papers", of("projects"), "/papers", "合同"},
 			{"project-reports", of("projects"), "/reports", "30.00"},
-			{"lift-hearings", of("lift-plans"), "/hearings", "挡光"},
+			{"lift-hearings", of("lift-plans"), "/page", "挡光"},
 			{"joint-decisions", "", "joint-decisions", "补齐围挡"},
 			{"joint-meetings", "", "joint-meetings", "街道会议室"},
 			{"supervision-visits", "", "supervision-visits", "工地没有围挡"},

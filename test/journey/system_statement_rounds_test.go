@@ -193,7 +193,7 @@ func (p *countedPhone) playRenewal(round int) {
 	delete(revised, "scope")
 	p.Put(p.clerk, schemeOffice+"/"+id, revised).Want(200)
 	p.Post(p.clerk, schemeOffice+"/"+id+"/publish", nil).Want(200)
-	p.read("/schemes/{id} /schemes/{id}/versions /schemes/{id}/scheme.pdf /schemes/{id}/suggestions", id)
+	p.read("/schemes/{id} /schemes/{id}/scheme.pdf /schemes/{id}/suggestions", id)
 	p.read("/schemes/{id}/versions/{n}/diff", id, "2")
 	p.read("/schemes/{id}/files/{file_id}", id, drawing)
 
@@ -240,9 +240,9 @@ func (p *countedPhone) playLift() {
 	yes := object{"agreement_version": 1, "accept": true}
 	p.send("PUT /lift-plans/{id}/consent/{property_id}", yes, id, home)
 	p.send("PUT /lift-plans/{id}/agreement/{property_id}", yes, id, home)
-	p.read("/units/{unit_id}/lift-intents /units/{unit_id}/lift-plans", p.unit)
+	p.read("/units/{unit_id}/lift-intents", p.unit)
 	p.read(`/lift-plans/{id} /lift-plans/{id}/my-share /lift-plans/{id}/agreement /lift-plans/{id}/agreement.pdf
-/lift-plans/{id}/funds /lift-plans/{id}/steps`, id)
+/lift-plans/{id}/funds`, id)
 	p.send("GET /me/home (lift)", nil).Has(id)
 	p.Post(p.clerk, lifts+"/"+id+"/withdraw", object{"reason": "另选方案"}).Want(204)
 }

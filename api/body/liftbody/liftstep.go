@@ -1,7 +1,6 @@
 package liftbody
 
 import (
-	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -29,15 +28,8 @@ type LiftUnmetBody struct {
 	Why  string     `json:"why"`
 }
 
-// LiftSteps converts the official steps of a lift plan to a list response, or returns err if it is not nil.
-func LiftSteps(all []lifts.StepProgress, err error) (*api.Body[api.List[LiftStepBody]], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(all, liftStep)), nil
-}
-
-func liftStep(w lifts.StepProgress) LiftStepBody {
+// LiftStep converts a step of a lift's official procedure to its response body.
+func LiftStep(w lifts.StepProgress) LiftStepBody {
 	b := LiftStepBody{
 		Step: w.Code, Name: w.Name, Department: w.Department, Status: "waiting", BegunOn: w.Row.BegunOn,
 		DoneOn: w.Row.DoneOn, Note: w.Row.Note,

@@ -12,14 +12,10 @@ import (
 )
 
 func (h *handlers) registerRaises(a *api.API) {
-	const path = "/properties/{id}/maintenance-fund/raises"
-	home := api.ByID(h.Funds.HomeArea)
-	enter, list := staff.WithStatusCreated(staff.PostRoute(path, fundsTag,
+	enter := staff.WithStatusCreated(staff.PostRoute("/properties/{id}/maintenance-fund/raises", fundsTag,
 		"enter a payment that refills a home's maintenance fund after the special vote; another person books it",
-		model.EnterFunds)),
-		staff.GetRoute(path, fundsTag, "list the payments that refilled a home's maintenance fund", model.ReadFunds)
-	api.Handle(a, api.On(enter, home), h.enterRaise)
-	api.Handle(a, api.On(list, home), h.listRaises)
+		model.EnterFunds))
+	api.Handle(a, api.On(enter, api.ByID(h.Funds.HomeArea)), h.enterRaise)
 	const one = "/fund-raises/{id}"
 	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "a payment that refills a maintenance fund", model.ReadFunds)),
 		func(ctx context.Context, raise *model.FundRaise, _ *IDPath) (*api.Body[RaiseBody], error) {
@@ -98,15 +94,4 @@ func (h *handlers) enterRaise(ctx context.Context, in *struct {
 			Note: b.Note},
 		MotionID: b.MotionID,
 	}))
-}
-
-func (h *handlers) listRaises(ctx context.Context, in *struct {
-	IDPath
-	api.Page
-}) (*api.Body[api.List[RaiseBody]], error) {
-	rows, total, err := h.Funds.Raises(ctx, in.ID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, RaiseOf)), nil
 }

@@ -16,8 +16,7 @@ import (
 	"gongdi/service/registry"
 )
 
-// registerLiftPage declares the route that returns all data of a lift plan's page in one response. Some of its lists,
-// such as the steps and hearings, also have routes of their own.
+// registerLiftPage declares the route that returns all data of a lift plan's page in one response.
 func (h *handlers) registerLiftPage(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/page", "加装电梯",
 		"a lift plan with its steps, signatures and neighbours' hearings", model.ReadLifts)), h.liftPage)
@@ -59,7 +58,7 @@ type liftMoneyBody struct {
 	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the homes should pay" example:"2027-01-20"`
 }
 
-func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath) (*api.Body[liftPageBody], error) {
+func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[liftPageBody], error) {
 	w, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err
@@ -69,11 +68,11 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	if err != nil {
 		return nil, err
 	}
-	steps, err := liftbody.LiftSteps(h.Lifts.StepsIn(h.Lifts.DB.Read(ctx), own))
+	steps, err := h.Lifts.StepsIn(h.Lifts.DB.Read(ctx), own)
 	if err != nil {
 		return nil, err
 	}
-	hearings, err := h.listHearings(ctx, in)
+	hearings, err := h.Lifts.HearingsOn(ctx, p.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -83,7 +82,8 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, in *LiftPath
 	}
 	body := liftPageBody{
 		Way: way.Body, OutsideRecords: outsidebody.List(own.ListRecords()),
-		Plan: plan.Body, Agreement: liftbody.LiftState(own), Steps: steps.Body, Hearings: hearings.Body,
+		Plan: plan.Body, Agreement: liftbody.LiftState(own),
+		Steps: api.AllOf(steps, liftbody.LiftStep), Hearings: api.AllOf(hearings, newHearingBody),
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(w.Variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
 	for _, v := range w.Variants { // There are only a few.

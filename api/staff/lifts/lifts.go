@@ -48,9 +48,6 @@ func (h *handlers) registerLifts(a *api.API) {
 		model.PlanLifts)
 	hear.Status = http.StatusCreated
 	api.Handle(a, h.onLift(hear), h.hearLift)
-	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/hearings", tag, "list the hearings of affected neighbours",
-		model.ReadLifts)),
-		h.listHearings)
 	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that ask for a lift, the newest first",
 		model.ReadLifts),
 		h.listCampaigns)
@@ -277,14 +274,6 @@ func (h *handlers) hearLift(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(newHearingBody(lifts.RecordedHearing{LiftHearing: *row, Said: in.Body.Text})), nil
-}
-
-func (h *handlers) listHearings(ctx context.Context, in *LiftPath) (*api.Body[api.List[hearingBody]], error) {
-	rows, err := h.Lifts.HearingsOn(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, newHearingBody)), nil
 }
 
 type campaignListBody struct {

@@ -14,8 +14,6 @@ import (
 
 func (h *handlers) liftSteps(a *api.API) {
 	const tag = "加装电梯"
-	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/steps", tag,
-		"the official steps, what each needs and what is missing", model.ReadLifts)), h.showSteps)
 	walk := api.On(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/steps/{step}", tag,
 		"record a step's progress; it can be completed only when its requirements are met", model.PlanLifts), h.liftStep)
 	api.Handle(a, walk, h.walkStep)
@@ -33,11 +31,6 @@ func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.
 	return p, lifts.CheckStepExists(model.Step(param("step")))
 }
 
-func (h *handlers) showSteps(ctx context.Context, plan *model.LiftPlan,
-	_ *LiftPath) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
-	return liftbody.LiftSteps(h.Lifts.Steps(ctx, plan))
-}
-
 func (h *handlers) walkStep(ctx context.Context, in *struct {
 	LiftPath
 	Step string `path:"step" enum:"@lift_step"`
@@ -48,10 +41,11 @@ func (h *handlers) walkStep(ctx context.Context, in *struct {
 		Files   []string      `json:"file_ids,omitempty" maxItems:"20"`
 	}
 }) (*api.Body[api.List[liftbody.LiftStepBody]], error) {
-	return liftbody.LiftSteps(h.Lifts.RecordStep(ctx, api.Caller(ctx), in.ID, model.LiftStep{
+	steps, err := h.Lifts.RecordStep(ctx, api.Caller(ctx), in.ID, model.LiftStep{
 		Step: model.Step(in.Step), BegunOn: in.Body.BegunOn, DoneOn: in.Body.DoneOn,
 		Note: in.Body.Note,
-	}, in.Body.Files))
+	}, in.Body.Files)
+	return api.Answer(api.AllOf(steps, liftbody.LiftStep)), err
 }
 
 func (h *handlers) stepFile(ctx context.Context, in *struct {

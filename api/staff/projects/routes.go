@@ -11,7 +11,6 @@ type handlers struct{ Services }
 // Register declares the routes of this package.
 func Register(a *api.API, s Services) {
 	h := &handlers{Services: s}
-	h.registerProjectPage(a)
 	h.registerCandidates(a)
 	h.registerProjects(a)
 	h.registerManagements(a)

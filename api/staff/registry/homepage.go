@@ -134,11 +134,11 @@ func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePa
 	}
 	body.Pledges = api.ListOf(pledges, total,
 		func(p funds.PledgeView) fundbody.PledgeBody { return fundbody.Pledge(&p) }).Items
-	raised, total, err := h.Funds.Raises(ctx, in.ID, 0, 50)
+	raised, err := h.Funds.Raises(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	body.Raised = api.ListOf(raised, total, stafffunds.RaiseOf).Items
+	body.Raised = api.AllOf(raised, stafffunds.RaiseOf).Items
 	return api.Answer(body), nil
 }
 

@@ -399,7 +399,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await inspect(colleague.page, 'way-check')
   await colleague.click('核对无误')
   await colleague.next('公示方案')
-  assert.ok((await call(token, 'GET', `/lift-plans/${plan.id}/agreement`)).in_force)
+  assert.ok((await call(token, 'GET', `/lift-plans/${plan.id}/page`)).agreement.in_force)
   await publishNotice(colleague)
   await colleague.goOn('等待公示结束')
   await agreeOnStage('公示', colleague, ground)

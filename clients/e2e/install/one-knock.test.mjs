@@ -132,7 +132,7 @@ async function agreeOnLift(estate) {
   await doFromHome(AT_HOME, ['去投票', ...AGREE], '投好了')
   await sealAsPassed(vote)
   await doFromHome(AT_HOME, ['去签字', '我签字', '确定签字'], '签好了')
-  const { homes } = await asClerk('GET', `/lift-plans/${plan.id}/agreement`)
+  const { homes } = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement
   assert.equal(homes.filter((home) => home.signed).length, AT_HOME.length)
 }
 

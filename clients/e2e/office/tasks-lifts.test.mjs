@@ -101,7 +101,7 @@ test('consent to an occupied part is entered, and confirmed from its scan', asyn
   await inspect(page, 'lift-page')
   await click('核对无误')
   await page.getByText('签字待复核').waitFor({ state: 'detached' })
-  const [home] = (await call(token, 'GET', `/lift-plans/${plan.id}/agreement`)).homes
+  const [home] = (await call(token, 'GET', `/lift-plans/${plan.id}/page`)).agreement.homes
   assert.deepEqual([home.consents, home.consent.status, home.signed], [true, 'signed', false])
 })
 

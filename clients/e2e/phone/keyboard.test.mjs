@@ -87,7 +87,7 @@ test('a newcomer without sight', async (t) => {
     await keys.isOn('alertdialog', '签了字，就是答应出')
     await keys.press('确定签字')
     await keys.press(/^好了/)
-    const { homes } = await asClerk('GET', `/lift-plans/${plan.id}/agreement`)
+    const { homes } = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement
     assert.ok(homes.find((home) => home.property_id === place.homes[2].id).signed)
   })
 

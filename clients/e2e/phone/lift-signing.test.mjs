@@ -9,7 +9,7 @@ import { passedLift } from './settled-lift.mjs'
 import { ask, office, phone } from './world.mjs'
 
 const { plan, payers } = await passedLift()
-const readHomes = async () => (await asClerk('GET', `/lift-plans/${plan.id}/agreement`)).homes
+const readHomes = async () => (await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement.homes
 const shownText = (p) => p.page.locator('.phone:visible').innerText()
 const size = { width: 375, height: 667 }
 const TERMS = {
@@ -115,7 +115,7 @@ test('before the vote nobody is offered to sign, and an old address still takes 
   await p.go('lift/unsign?id=' + plan.id)
   for (const words of ['收回签字', '确定收回']) await p.tap(words)
   await p.sees('签字收回了')
-  assert.ok((await asClerk('GET', `/lift-plans/${plan.id}/agreement`)).homes[5].refused)
+  assert.ok((await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement.homes[5].refused)
 })
 
 test('one signs only the version that was shown', async (t) => {

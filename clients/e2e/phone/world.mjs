@@ -192,7 +192,7 @@ export async function openSurvey(t, token) {
 export async function neighbour() {
   const { items } = await ask('GET', '/staff/lift-plans', undefined, await office())
   const plan = items.find((p) => p.status === 'open')
-  const { homes } = await ask('GET', `/staff/lift-plans/${plan.id}/agreement`, undefined, await office())
+  const { homes } = (await ask('GET', `/staff/lift-plans/${plan.id}/page`, undefined, await office())).agreement
   const home = homes.findLast((h) => h.share_fen && !h.signed && !taken.has(h.property_id))
   taken.add(home.property_id)
   const openid = makePerson()

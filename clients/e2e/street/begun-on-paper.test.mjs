@@ -106,7 +106,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   await bookAll(lift, 6)
 
   await at('community', lift)
-  const { items: steps } = await asClerk('GET', `/lift-plans/${plan.id}/steps`)
+  const { items: steps } = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).steps
   for (const [i, { name, step }] of steps.slice(1, -2).entries()) {
     await page.getByText(`下一步：登记“${name}”`).waitFor()
     await goOn(clerk, '登记这一步')
@@ -130,7 +130,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   await street.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
   await inspect(street.page, 'old-lift-done')
 
-  const done = (await asClerk('GET', `/lift-plans/${plan.id}/steps`)).items.slice(1, -2)
+  const done = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).steps.items.slice(1, -2)
   assert.deepEqual(
     done.slice(0, 4).map((step) => step.done_on),
     ['02-10', '03-15', '03-20', '04-12'].map(lastYear),

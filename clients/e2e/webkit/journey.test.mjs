@@ -125,7 +125,7 @@ test('an owner binds, votes, checks the receipt and signs the agreement in WebKi
   assert.match(await phone.run(() => document.querySelector('.who').innerText), /^1栋1单元301/)
   for (const label of ['我签字', '确定签字']) await phone.tap(label)
   await phone.sees('收回签字')
-  const { homes } = await asClerk('GET', `/lift-plans/${plan.id}/agreement`)
+  const { homes } = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement
   assert.deepEqual(
     homes.filter((home) => home.signed).map((home) => home.share_fen),
     [4_460_784],

@@ -186,7 +186,7 @@ async function saveSignedRecords() {
 // Lists, and for the first few of their items each page below them.
 const lists = {
   estates: ['/buildings', '/units'], properties: [''], motions: ['', '/tally', '/voters?page_size=10'],
-  notices: [''], complaints: [''], surveys: ['', '/results'], 'lift-plans': ['', '/agreement'], pledges: [''],
+  notices: [''], complaints: [''], surveys: ['', '/results'], 'lift-plans': ['', '/page'], pledges: [''],
   projects: [''], schemes: [''], bindings: [], receipts: [],
 }
 
