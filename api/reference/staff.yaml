@@ -481,8 +481,7 @@ staff_tasks:
       - {id: get-staff-schemes-id-versions-n-diff, summary: 比较改造方案的两个版本}
       - {id: get-staff-schemes-id-scheme-pdf, summary: 打印改造方案}
       - {id: get-staff-schemes-id-files-file_id, summary: 下载改造方案的图纸}
-      - {id: post-staff-schemes-id-publish, summary: 公布改造方案的当前版本}
-      - {id: post-staff-schemes-id-notice, summary: 起草方案公示}
+      - {id: post-staff-schemes-id-publish, summary: 公布并公示改造方案的当前版本}
       - {id: get-staff-schemes-id-suggestions, summary: 列出对方案的建议和采纳情况}
       - {id: get-staff-schemes-id-motion-wording, summary: 预览方案表决的文字}
       - {id: post-staff-schemes-id-motion, summary: 起草方案表决}

@@ -459,7 +459,6 @@ var who = map[string]string{
 	"GET /api/v1/staff/schemes/{id}/scheme.pdf":                                       "street community county",
 	"GET /api/v1/staff/schemes/{id}/files/{file_id}":                                  "street community county",
 	"GET /api/v1/staff/schemes/{id}/suggestions":                                      "street community",
-	"POST /api/v1/staff/schemes/{id}/notice":                                          "street community",
 	"GET /api/v1/staff/schemes/{id}/motion-wording":                                   "street community",
 	"POST /api/v1/staff/schemes/{id}/motion":                                          "street community",
 	"PUT /api/v1/staff/schemes/{id}/motion":                                           "street community",

@@ -99,9 +99,6 @@ func (s *Street) passScheme(ctx context.Context, estate string, ago float64) err
 	if err != nil {
 		return err
 	}
-	if err := s.publiciseScheme(ctx, shown); err != nil {
-		return err
-	}
 	m, err := s.publishSchemeVote(ctx, shown)
 	if err != nil {
 		return err

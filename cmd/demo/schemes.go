@@ -77,7 +77,7 @@ func (s *Street) createSchemes(ctx context.Context) error {
 	if err := s.buildingPassed(ctx); err != nil {
 		return err
 	}
-	s.clock.daysAgo(5)
+	s.clock.daysAgo(20)
 	unit, err := s.findStairwell(ctx, "石岭小区")
 	if err != nil {
 		return err
@@ -107,11 +107,7 @@ func (s *Street) publiciseBuilding(ctx context.Context, label string) (*model.Sc
 	d := buildingScheme
 	d.title = estate + label + d.title
 	d.coverage = label + d.coverage
-	shown, err := s.publishScheme(ctx, model.ScopeBuilding, building, d)
-	if err != nil {
-		return nil, err
-	}
-	return shown, s.publiciseScheme(ctx, shown)
+	return s.publishScheme(ctx, model.ScopeBuilding, building, d)
 }
 
 // buildingPassed publicises the renewal schemes of two buildings. The owners of one pass their scheme; the other
@@ -137,7 +133,7 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 	return s.Voting.SealDue(ctx)
 }
 
-// publishScheme creates a renewal scheme and publishes its first version.
+// publishScheme creates a renewal scheme and publishes its first version, with a publicity period of 10 days.
 func (s *Street) publishScheme(ctx context.Context, kind model.ScopeType, place string,
 	d demoScheme) (*model.Scheme, error) {
 	draft := d.toDraft(quantity.DateOf(s.clock.Now()).AddDays(60), "")
@@ -152,20 +148,11 @@ func (s *Street) publishScheme(ctx context.Context, kind model.ScopeType, place 
 	if err != nil {
 		return nil, err
 	}
-	shown, err := s.Schemes.Publish(ctx, s.clerk, made.Scheme.ID)
+	shown, err := s.Schemes.Publish(ctx, s.clerk, made.Scheme.ID, 10)
 	if err != nil {
 		return nil, err
 	}
 	return &shown.Scheme, nil
-}
-
-func (s *Street) publiciseScheme(ctx context.Context, shown *model.Scheme) error {
-	n, err := s.Schemes.DraftPublicityNotice(ctx, s.clerk, shown, 10)
-	if err != nil {
-		return err
-	}
-	_, err = s.Notices.Publish(ctx, s.clerk, n.ID, nil)
-	return err
 }
 
 // publishSchemeVote publishes an owners' vote on the scheme's published version. The vote opens 16 days later, so that

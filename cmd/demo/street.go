@@ -219,9 +219,6 @@ func (s *Street) schemeOpen(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := s.publiciseScheme(ctx, shown); err != nil {
-		return err
-	}
 	s.clock.daysAgo(18)
 	m, err := s.publishSchemeVote(ctx, shown)
 	if err != nil {

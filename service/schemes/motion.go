@@ -173,24 +173,6 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 	return m, s.LinkMotion(ctx, caller, row.ID, m.ID)
 }
 
-// DraftPublicityNotice creates the draft notice for the publicity period (公示) of a scheme's current version, during
-// which residents can object and make suggestions. days is the period's length; 0 means the minimum that the street has
-// set.
-func (s *Service) DraftPublicityNotice(ctx context.Context, caller model.Caller, row *model.Scheme,
-	days int) (*model.Notice, error) {
-	if row.Stage != model.SchemeOpen {
-		return nil, ErrWithdrawn
-	}
-	if row.Published != row.Version {
-		return nil, ErrUnshown
-	}
-	v, err := readVersion(s.DB.Read(ctx), row, row.Version)
-	if err != nil {
-		return nil, err
-	}
-	return s.Notices.Write(ctx, caller, v.PublicityDraft(days))
-}
-
 // PublicityDraft returns the draft notice for a scheme version's publicity period (公示) of the given number of days; 0
 // means the minimum that the street has set.
 func (v *Version) PublicityDraft(days int) notices.Draft {

@@ -179,9 +179,7 @@ func TestWheneverAnEstateWaitsForResidentsTheirPhonesSaySo(t *testing.T) {
 			{office: "wait_publicity", owner: []string{"read_notice"}, tenant: []string{"read_notice"}, reach: func() {
 				s.Post(s.clerk, staffAPI+"motions/"+vote+"/cancel", fields{"reason": "日期有误"}).Want(200)
 				scheme = schemeOffice + "/" + s.scheme(estate, nil).Text("id")
-				s.Post(s.clerk, scheme+"/publish", nil).Want(200)
-				notice = s.Post(s.clerk, scheme+"/notice", fields{}).Want(201).Text("id")
-				s.Post(s.clerk, staffAPI+"notices/"+notice+"/publish", fields{}).Want(200)
+				notice = s.Post(s.clerk, scheme+"/publish", nil).Want(200).Text("publicity", "notice_id")
 			}},
 			{office: "collect_ballots", owner: []string{"vote"}, reach: func() {
 				s.endPublicity(notice)

@@ -29,8 +29,6 @@ func TestAnObjectionOutlivesItsWithdrawnNotice(t *testing.T) {
 		// Nor does it help to post it as a stored scheme.
 		scheme := e.scheme(smallName, nil).Text("id")
 		e.Post(e.clerk, schemeOffice+"/"+scheme+"/publish", nil).Want(200)
-		again := e.Post(e.clerk, schemeOffice+"/"+scheme+"/notice", fields{}).Want(201).Text("id")
-		e.Post(e.clerk, staffAPI+"notices/"+again+"/publish", nil).Want(200)
 		e.hold("A", chooseOne("scheme", fields{"label": "改造", "ref": fields{"type": "scheme", "id": scheme}}, fields{"label": "不改"}))
 		wantHeld(true)
 

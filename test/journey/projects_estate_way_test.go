@@ -48,7 +48,9 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "no_approved_scheme")
 
 		scheme := schemeOffice + "/" + s.scheme(estate, nil).Text("id")
-		s.Post(s.clerk, scheme+"/publish", nil).Want(200)
+		h.Notices.Reviewed = []model.NoticeKind{model.Publicity} // so that the notice stays a draft
+		notice := s.Post(s.clerk, scheme+"/publish", nil).Want(200).Text("publicity", "draft_id")
+		h.Notices.Reviewed = nil
 		s.wantWay(estate, "scheme post_scheme")
 		motion := "/api/v1/staff/motions/" + s.Post(s.clerk, scheme+"/motion", fields{"kind": "ordinary",
 			"opens_at": s.Now().Add(time.Minute), "closes_at": s.Now().Add(time.Hour)}).Want(201).Text("id")
@@ -76,7 +78,6 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		s.wantWay(estate, "vote open_collection")
 		s.Put(community, scheme+"/collection", fields{"passed_over": true}).Want(204)
 		s.wantWay(estate, "vote post_scheme").Has("居民出资 10,000.00 元尚未开始筹集")
-		notice := s.Post(s.clerk, scheme+"/notice", fields{}).Want(201).Text("id")
 		if got := s.Get(s.clerk, scheme).Want(200); got.Text("publicity", "draft_id") != notice {
 			t.Errorf("the scheme does not name the draft of its notice: %s", got.Raw)
 		}

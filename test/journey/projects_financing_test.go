@@ -55,7 +55,7 @@ func TestOwnersReadWhatTheyWillPayBeforeTheyVote(t *testing.T) {
 		owner := e.bind("owner", e.homes[0], "owner")
 		id := e.scheme(smallName, financedScheme(4_800_000)).Text("id")
 		path := schemeOffice + "/" + id
-		notice := e.Post(e.clerk, path+"/publish", fields{"with_publicity": true}).Want(200).Text("publicity", "notice_id")
+		notice := e.Post(e.clerk, path+"/publish", nil).Want(200).Text("publicity", "notice_id")
 		wantTold(t, "the notice", e.Get(owner, "/api/v1/notices/"+notice).Want(200).Text("html"), toldOwnPart, toldSources)
 		wantTold(t, "the poster", printedWords(t, e.Get(e.clerk, staffAPI+"notices/"+notice+"/poster.pdf")),
 			toldOwnPart, toldSources)
@@ -143,7 +143,7 @@ func TestASchemeAndItsPublicityArePublishedTogether(t *testing.T) {
 		second := e.schemeFor(smallName, fields{"focus": "先修屋面", "reason": "另一种做法"})
 		delete(second, "scope")
 		e.Put(e.clerk, path, second).Want(200)
-		waiting := e.Post(e.clerk, path+"/publish", fields{"with_publicity": true}).Want(200)
+		waiting := e.Post(e.clerk, path+"/publish", nil).Want(200)
 		if waiting.Text("publicity", "draft_id") == "" || waiting.At("publicity", "notice_id") != nil {
 			t.Errorf("a notice is published without its review: %s", waiting.Raw)
 		}

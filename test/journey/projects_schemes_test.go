@@ -47,7 +47,8 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 		path, mine := schemeOffice+"/"+id, "/api/v1/schemes/"+id
 		s.Post(s.clerk, schemeOffice, s.schemeFor(estate, nil)).Code(409, "scheme_exists")
 		s.Post(s.clerk, path+"/publish", nil).Code(409, "scheme_empty")
-		s.Post(s.clerk, path+"/notice", map[string]any{}).Code(409, "scheme_not_published")
+		s.Post(s.clerk, path+"/motion", map[string]any{"kind": "ordinary", "opens_at": h.Now().Add(time.Minute),
+			"closes_at": h.Now().Add(time.Hour)}).Code(409, "scheme_not_published")
 		full := s.schemeFor(estate, map[string]any{"drawings": []any{map[string]any{"file_id": drawing, "title": "总平面图"}}})
 		delete(full, "scope")
 		drafted := s.Put(s.clerk, path, full).Want(200)
@@ -57,6 +58,7 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 			t.Errorf("%s", drafted.Raw)
 		}
 		s.Get(owners[0], mine).Code(404, "not_found")
+		s.Post(s.clerk, path+"/publish", map[string]any{"publicity_days": 3}).Code(422, "publicity_short")
 		first := s.Post(s.clerk, path+"/publish", nil).Want(200)
 		s.Post(s.clerk, path+"/publish", nil).Code(409, "scheme_published")
 		if got := s.Get(owners[0], mine).Want(200); got.Text("digest") != first.Text("digest") ||
@@ -76,13 +78,11 @@ func TestASchemeIsShownSuggestedOnVotedAndChanged(t *testing.T) {
 			t.Errorf("the county sees %v schemes", n)
 		}
 
-		notice := s.Post(s.clerk, path+"/notice", map[string]any{}).Want(201)
+		notice := s.Get(s.clerk, staffAPI+"notices/"+first.Text("publicity", "notice_id")).Want(200)
 		if notice.Number("publicity_days") != 7 || notice.Text("about", "id") != id ||
 			notice.Number("about", "version") != 1 || !strings.Contains(notice.Text("html"), "1,200.50平方米") {
 			t.Errorf("%s", notice.Raw)
 		}
-		s.Post(s.clerk, path+"/notice", map[string]any{"publicity_days": 3}).Code(422, "publicity_short")
-		s.Post(s.clerk, "/api/v1/staff/notices/"+notice.Text("id")+"/publish", nil).Want(200)
 		said := s.Post(owners[1], "/api/v1/notices/"+notice.Text("id")+"/suggestions",
 			map[string]any{"text": "增加停车位"}).Want(201).Text("id")
 		s.Post(s.clerk, "/api/v1/staff/notices/"+notice.Text("id")+"/suggestions/"+said+"/answer",

@@ -6,7 +6,6 @@ import (
 	"context"
 	"time"
 
-	"gongdi/api"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -198,15 +197,4 @@ func Suggestion(caller model.Caller) func(notices.SuggestionView) SuggestionBody
 			At:    g.At, AnsweredAt: g.AnsweredAt, CorrectedAt: g.CorrectedAt,
 		}
 	}
-}
-
-// AnswerWithNotice returns the response for a notice, with the warnings for its author.
-func AnswerWithNotice(ctx context.Context, s *notices.Service, n *model.Notice) (*api.Body[NoticeBody], error) {
-	warnings, err := NoticeWarnings(ctx, s, n)
-	if err != nil {
-		return nil, err
-	}
-	body := Notice(n, s.Now())
-	body.Warnings = warnings
-	return api.Answer(body), nil
 }

@@ -44,6 +44,8 @@ func (h *handlers) answerWithNotice(ctx context.Context) func(*model.Notice, err
 		if err != nil {
 			return nil, err
 		}
-		return noticebody.AnswerWithNotice(ctx, h.Notices, n)
+		body := noticebody.Notice(n, h.Notices.Now())
+		body.Warnings, err = noticebody.NoticeWarnings(ctx, h.Notices, n)
+		return api.Answer(body), err
 	}
 }

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gongdi/api"
-	"gongdi/api/body/noticebody"
 	"gongdi/api/body/schemebody"
 	"gongdi/api/staff"
 	staffvoting "gongdi/api/staff/voting"
@@ -32,7 +31,8 @@ func (h *handlers) registerSchemes(a *api.API) {
 	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}", schemesTag,
 		"change a draft, or make a new version of what is published", model.WriteSchemes)), h.reviseScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/publish", schemesTag,
-		"publish the current version to residents; it can never change again", model.WriteSchemes)), h.publishScheme)
+		"publish the current version, which can never change again, and begin its publicity period; "+
+			"a notice that needs a review stays a draft", model.WriteSchemes)), h.publishScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/withdraw", schemesTag,
 		"take a scheme back that is not approved",
 		model.WriteSchemes)), h.withdrawScheme)
@@ -46,10 +46,6 @@ func (h *handlers) registerSchemes(a *api.API) {
 		h.schemeFile)
 	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/suggestions", schemesTag,
 		"list residents' suggestions on a scheme, and how each was handled", model.WriteNotices)), h.schemeSuggestions)
-	notice := h.onScheme(staff.PostRoute("/schemes/{id}/notice", schemesTag,
-		"draft the notice that publicises the present version", model.WriteNotices))
-	notice.Status = http.StatusCreated
-	api.HandleOn(a, notice, h.announceScheme)
 	motion := h.onScheme(staff.PostRoute("/schemes/{id}/motion", schemesTag,
 		"draft the owners' vote on the present version",
 		model.DraftMotions))
@@ -142,19 +138,18 @@ func (h *handlers) reviseScheme(ctx context.Context, in *struct {
 }
 
 type schemePublication struct {
-	WithPublicity bool `json:"with_publicity,omitempty" doc:"also publishes the notice of the version's publicity period (公示); a notice that needs a review stays a draft"`
-	Days          int  `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of the publicity period in days; implies with_publicity, and defaults to the minimum that the street has set"`
+	Days int `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of the publicity period (公示) in days; defaults to the minimum that the street has set"`
 }
 
 func (h *handlers) publishScheme(ctx context.Context, in *struct {
 	SchemePath
 	Body *schemePublication
 }) (*api.Body[schemebody.SchemeBody], error) {
-	if in.Body == nil || *in.Body == (schemePublication{}) {
-		v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID)
-		return h.answerWithScheme(ctx, v, err)
+	days := 0
+	if in.Body != nil {
+		days = in.Body.Days
 	}
-	v, err := h.Schemes.PublishWithPublicity(ctx, api.Caller(ctx), in.ID, in.Body.Days)
+	v, err := h.Schemes.Publish(ctx, api.Caller(ctx), in.ID, days)
 	return h.answerWithPublicity(ctx, v, err)
 }
 
@@ -206,19 +201,6 @@ func (h *handlers) schemeSuggestions(ctx context.Context,
 		return nil, err
 	}
 	return api.Answer(api.AllOf(rows, schemebody.SchemeSuggestion(api.Caller(ctx)))), nil
-}
-
-func (h *handlers) announceScheme(ctx context.Context, row *model.Scheme, in *struct {
-	SchemePath
-	Body struct {
-		Days int `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of the publicity period (公示) in days; defaults to the minimum that the street has set"`
-	}
-}) (*api.Body[noticebody.NoticeBody], error) {
-	notice, err := h.Schemes.DraftPublicityNotice(ctx, api.Caller(ctx), row, in.Body.Days)
-	if err != nil {
-		return nil, err
-	}
-	return noticebody.AnswerWithNotice(ctx, h.Notices, notice)
 }
 
 func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,

@@ -91,7 +91,8 @@ test('the ledger is filled from the scheme together with who is responsible', as
     contents: [{ code: 'roof', quantity_hundredths: 12_000, estimate_fen: 3_000_000 }],
     funds: [{ source: 'fiscal', ground: 'public_infrastructure', amount_fen: 3_000_000 }],
   })
-  await post(`/schemes/${scheme.id}/publish`)
+  const { publicity } = await post(`/schemes/${scheme.id}/publish`)
+  await post(`/notices/${publicity.notice_id}/withdraw`, { reason: '稍后公示' })
   await pass((await post(`/schemes/${scheme.id}/motion`, { kind: 'ordinary', ...time })).id)
   const { dialog, send } = await at('street', path + '?do=fill_ledger')
   await fill(dialog, { 责任单位: '县住建局', 责任人: '测试' })

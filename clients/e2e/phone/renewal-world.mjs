@@ -152,7 +152,15 @@ export async function publiciseScheme(estateId, token) {
   const { items } = await ask('GET', '/notices?page_size=200', undefined, token)
   const running = items.find((n) => n.about?.id === id && n.status === 'published')
   if (running) return running
-  const notice = await asClerk('POST', `/schemes/${id}/notice`, {})
+  const { publicity, version } = await asClerk('GET', `/schemes/${id}`)
+  const notice = await asClerk('POST', '/notices', {
+    kind: 'publicity',
+    subject: 'renovation_scheme',
+    audience: { type: 'estate', id: estateId },
+    title: publicity.title,
+    body: publicity.text,
+    about: { type: 'scheme', id, version },
+  })
   await asClerk('POST', `/notices/${notice.id}/publish`, {})
   return notice
 }

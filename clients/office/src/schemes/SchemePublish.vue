@@ -27,7 +27,7 @@ const needsReview = computed(() => props.scheme.publicity?.needs_review)
 
 async function publish() {
   const params = { path: { id: props.scheme.id } }
-  const body = { with_publicity: true, publicity_days: days.value }
+  const body = { publicity_days: days.value }
   await want(api.POST('/api/v1/staff/schemes/{id}/publish', { params, body }))
   emit('published')
 }
