@@ -45,9 +45,7 @@ func newOpenAPIConfig(version string) huma.Config {
 		"A motion's sealed result lists which homes took part, and how. Residents who are not yet verified can " +
 		"therefore answer a willingness poll, unless the poll demands a proof of identity or a double check of papers. " +
 		"Their answers count once staff accept them. With `door_list: false` there is no list, and they get 409 " +
-		"`verification_needed`. It cannot change after publication.\n\n" +
-		"Among a pledge's sources, `housing_fund` is the same as `hpf`, and `labour` is the same as `in_kind`. " +
-		"Requests may use either; responses use `hpf` and `in_kind`."
+		"`verification_needed`. It cannot change after publication."
 	config.Components.SecuritySchemes = map[string]*huma.SecurityScheme{
 		"bearer": {Type: "http", Scheme: "bearer", Description: "The opaque token of a log-in."},
 	}

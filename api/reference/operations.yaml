@@ -3,8 +3,6 @@ introduction: |
   老旧小区改造的后端接口。第一次对接请先读[对接指南](/manual/zh/api.md)。登录后把令牌填入 Authorize，即可在本页试用；请求会真实生效，示例中的编号须换成查到的值。防火墙只放行 GET 和 POST 的，PUT、PATCH、DELETE 都可写成 `POST …?_method=PUT` 的形式。
 
   封存后的结果默认附各户参与情况表；尚未核实身份的居民也因此能回答意愿征询（要求身份凭证或纸质票双人复核的除外），经工作人员核对后计入。起草时设 `door_list: false` 的，不附此表，他们会得到 409 `verification_needed`。发布后不能更改。
-
-  认缴的资金来源中，`housing_fund` 就是 `hpf`（公积金），`labour` 就是 `in_kind`（捐物、投工投劳）。请求中两种写法都可以，响应中只用 `hpf` 和 `in_kind`。
 problem: 请求失败。另见[通用错误和全部错误码](/manual/zh/errors.md)。
 common_errors: [bad_request, content_type_unsupported, idempotency_key_invalid, too_large, token_missing, token_invalid,
   forbidden, not_found, invalid_request, idempotency_key_reused, rate_limited, busy, timeout, database_unavailable,

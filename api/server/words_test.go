@@ -38,7 +38,7 @@ func TestClientsHaveTheWordsOfThePapers(t *testing.T) {
 // TestEveryCodeHasItsWord holds the enums of the description against the lists of words.
 func TestEveryCodeHasItsWord(t *testing.T) {
 	t.Parallel()
-	unseen := []string{"thumb", "true", "false", "any", "console", "housing_fund", "labour", "comfort_before_safety",
+	unseen := []string{"thumb", "true", "false", "any", "console", "comfort_before_safety",
 		"left", "right", "wall", "annex"}
 	lists := server.Words()
 	hasAll := func(codes []any) bool {

@@ -211,17 +211,16 @@ func TestRowsWithoutAReferenceAreKnownByTheirFacts(t *testing.T) {
 	m.Upload(m.clerk, bankLists, "a.xlsx", workbook(t, rows...)).Code(413, "bank_list_too_many")
 }
 
-// TestTheOlderNameOfASourceIsAccepted books housing_fund as hpf, by hand and from a bank list.
-func TestTheOlderNameOfASourceIsAccepted(t *testing.T) {
+func TestAReceiptCountsTowardsTheSourceThatItNames(t *testing.T) {
 	t.Parallel()
 	m := moneyOf(open(t, apitest.SQLite(t)), "供电局家属院")
 	pledge := m.pledge(4, map[string]any{"sources": []any{source("cash", 100), source("hpf", 300)}}).Want(200).Text("id")
 	byHand := m.Post(m.clerk, "/api/v1/staff/pledges/"+pledge+"/receipts", map[string]any{
-		"source": "housing_fund", "amount_fen": 100, "received_on": m.day, "reference": "HAND-0000001"}).Want(201)
+		"source": "hpf", "amount_fen": 100, "received_on": m.day, "reference": "HAND-0000001"}).Want(201)
 	file := workbook(t, bankHeads, []any{m.day, "2.00", "", "公积金中心", "电梯款", "20260501000001"})
 	list := m.Upload(m.clerk, bankLists, "a.xlsx", file).Want(201).Text("id")
 	booked := m.Post(m.clerk, bankLists+"/"+list+"/book", map[string]any{"rows": []any{
-		map[string]any{"row": 2, "pledge_id": pledge, "source": "housing_fund"}}}).Want(200)
+		map[string]any{"row": 2, "pledge_id": pledge, "source": "hpf"}}}).Want(200)
 	for _, receipt := range []string{byHand.Text("id"), booked.Text("entered", 0, "receipt_id")} {
 		checked := m.Post(m.colleague, "/api/v1/staff/receipts/"+receipt+"/check", nil).Want(200)
 		if checked.Text("source") != "hpf" {

@@ -238,7 +238,7 @@ func TestSourcesKeepTheirLimits(t *testing.T) {
 		share := int(m.Get(m.owners[4], "/api/v1/lift-plans/"+m.plan+"/my-share").Want(200).Number("share_fen"))
 		from := func(name string, fen int) map[string]any { return map[string]any{"sources": []any{source(name, fen)}} }
 		m.pledge(4, from("hpf", share+1)).Code(409, "above_own_share")
-		m.pledge(4, from("housing_fund", share)).Want(200)
+		m.pledge(4, from("hpf", share)).Want(200)
 		m.pledge(4, from("fiscal", 1)).Code(409, "source_not_contributors")
 		m.pledge(5, from("maintenance_fund", 1)).Code(409, "above_maintenance_balance")
 		fund := "/api/v1/staff/properties/" + m.home(5) + "/maintenance-fund"

@@ -46,7 +46,7 @@ func TestAnOfferIsATaskUntilAClerkAnswersIt(t *testing.T) {
 		labour := c.offer(1, "in_kind", 0, object{"offer": "labour", "note": "我是电工，可以帮三天"}).Want(201).
 			Has(`"status":"pledged"`, `"offer":"labour"`, `"source":"in_kind"`).Text("id")
 		goods := c.offer(2, "in_kind", 0, object{"offer": "goods", "note": "家里有二十袋水泥"}).Want(201).Text("id")
-		own := c.offer(3, "labour", 0, object{"note": "周末可以扫地"}).Want(201).Has(`"offer":"labour"`).Text("id")
+		own := c.offer(3, "in_kind", 0, object{"offer": "labour", "note": "周末可以扫地"}).Want(201).Has(`"offer":"labour"`).Text("id")
 		c.wantWaitingOffers(4)
 		c.Get(c.clerk, c.inLedger("pledges")+"&offers=true").Want(200).Has("添长椅", "我是电工", "二十袋水泥", "扫地")
 		c.Get(c.owners[1], ownPledges).Has("我是电工").Lacks("水泥")
@@ -65,7 +65,7 @@ func TestAnOfferIsATaskUntilAClerkAnswersIt(t *testing.T) {
 		c.wantWaitingOffers(0)
 		c.Get(c.clerk, pledges+"?offers=true").Has(money, labour).Lacks(goods, own)
 
-		c.offer(1, "labour", 0, object{"note": "只能帮一天"}).Want(201).Has(labour)
+		c.offer(1, "in_kind", 0, object{"offer": "labour", "note": "只能帮一天"}).Want(201).Has(labour)
 		c.wantWaitingOffers(1)
 	})
 }
@@ -91,12 +91,12 @@ func TestOneKindOfOfferDoesNotReplaceAnother(t *testing.T) {
 func TestOnlyDescribedLabourAndGoodsNeedNoPrice(t *testing.T) {
 	t.Parallel()
 	eachCollecting(t, func(t *testing.T, c *collecting) {
-		c.offer(0, "labour", 0, nil).Want(422).Has("body.note")
+		c.offer(0, "in_kind", 0, object{"offer": "labour"}).Want(422).Has("body.note")
 		c.offer(0, "in_kind", 0, object{"note": " \n"}).Want(422)
 		c.offer(0, "cash", 0, object{"note": "一点心意"}).Want(422).Has("金额")
 		c.offer(0, "cash", 100, object{"offer": "goods"}).Want(422).Has("body.offer")
-		c.offer(0, "labour", 0, object{"note": strings.Repeat("𠮷", 201)}).Want(422)
-		id := c.offer(0, "labour", 0, object{"note": strings.Repeat("𠮷", 200)}).Want(201).Text("id")
+		c.offer(0, "in_kind", 0, object{"offer": "labour", "note": strings.Repeat("𠮷", 201)}).Want(422)
+		id := c.offer(0, "in_kind", 0, object{"offer": "labour", "note": strings.Repeat("𠮷", 200)}).Want(201).Text("id")
 
 		c.Post(c.clerk, pledges+"/"+id+"/confirm", object{"due_on": c.day}).Want(200).Lacks("due_on")
 		c.wantReminded(0)
@@ -108,7 +108,7 @@ func TestOnlyDescribedLabourAndGoodsNeedNoPrice(t *testing.T) {
 			t.Errorf("the list of pledges: %s", paper)
 		}
 		c.Get(c.clerk, c.inLedger("pledges.xlsx")).Want(200)
-		priced := c.offer(1, "labour", 300_00, nil).Want(201).Text("id")
+		priced := c.offer(1, "in_kind", 300_00, object{"offer": "labour"}).Want(201).Text("id")
 		c.Post(c.clerk, pledges+"/"+priced+"/confirm", object{"due_on": c.day}).Want(200)
 		c.wantReminded(0)
 		gift := c.offer(0, "cash", 100_00, nil).Want(201).Text("id")
@@ -131,8 +131,8 @@ func TestAClerkEntersAnOfferWithoutAPrice(t *testing.T) {
 func TestAnOffersTextIsEncryptedModeratedCopiedAndErased(t *testing.T) {
 	t.Parallel()
 	eachCollecting(t, func(t *testing.T, c *collecting) {
-		c.offer(0, "labour", 0, object{"note": "【review】我是电工"}).Want(201)
-		c.offer(1, "labour", 0, object{"note": "【review】我是木工"}).Want(201)
+		c.offer(0, "in_kind", 0, object{"offer": "labour", "note": "【review】我是电工"}).Want(201)
+		c.offer(1, "in_kind", 0, object{"offer": "labour", "note": "【review】我是木工"}).Want(201)
 		countNotes := func(like string) (n int) {
 			query := c.DB.Read(t.Context()).Raw("SELECT COUNT(*) FROM pledges WHERE note LIKE ?", like)
 			apitest.Check(t, query.Scan(&n).Error)

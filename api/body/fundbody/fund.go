@@ -22,20 +22,8 @@ func (b PurposeBody) Purpose() model.Purpose {
 
 // SourceBody is the amount that a pledge takes from one funding source.
 type SourceBody struct {
-	Source string       `json:"source" enum:"@source,housing_fund,labour"`
+	Source model.Source `json:"source" enum:"@source"`
 	Amount quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
-}
-
-// SourceOf converts a funding source's API code to a model.Source. It accepts "housing_fund" as an alias of "hpf", and
-// "labour" as an alias of "in_kind".
-func SourceOf(word string) model.Source {
-	switch word {
-	case "housing_fund":
-		return model.HousingFund
-	case "labour":
-		return model.InKind
-	}
-	return model.Source(word)
 }
 
 // Parts converts the amounts in a request to the model's PledgePart values. Each is the amount that a pledge (认缴)
@@ -43,7 +31,7 @@ func SourceOf(word string) model.Source {
 func Parts(in []SourceBody) []model.PledgePart {
 	out := make([]model.PledgePart, 0, len(in))
 	for _, b := range in {
-		out = append(out, model.PledgePart{Source: SourceOf(b.Source), Amount: b.Amount})
+		out = append(out, model.PledgePart{Source: b.Source, Amount: b.Amount})
 	}
 	return out
 }

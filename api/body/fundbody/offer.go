@@ -10,7 +10,7 @@ import (
 
 // OfferedSourceBody is a SourceBody whose amount may be 0, for labour or goods without a price.
 type OfferedSourceBody struct {
-	Source string       `json:"source" enum:"@source,housing_fund,labour"`
+	Source model.Source `json:"source" enum:"@source"`
 	Amount quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000" doc:"the amount offered from this source; may be 0 only for labour or goods with a note"`
 }
 
@@ -20,15 +20,11 @@ type OfferBody struct {
 	Offer model.OfferKind `json:"offer,omitempty" enum:"@offer" doc:"whether the source in_kind is labour or goods; an offer of one kind does not replace an earlier offer of the other"`
 }
 
-// ApplyTo sets the amounts by funding source, the offer kind and the note of a pledge draft, whose Purpose must already
-// be set. If a pledge to an estate has the source "labour" and no offer kind, the kind becomes model.OfferLabour.
+// ApplyTo sets the amounts by funding source, the offer kind and the note of a pledge draft.
 func (b OfferBody) ApplyTo(d *funds.Draft, sources ...OfferedSourceBody) {
 	d.Note = strings.TrimSpace(b.Note)
 	d.Offer = b.Offer
 	for _, s := range sources {
-		d.Parts = append(d.Parts, model.PledgePart{Source: SourceOf(s.Source), Amount: s.Amount})
-		if s.Source == string(model.OfferLabour) && d.Offer == "" && d.Purpose.Type == model.ForEstate {
-			d.Offer = model.OfferLabour
-		}
+		d.Parts = append(d.Parts, model.PledgePart{Source: s.Source, Amount: s.Amount})
 	}
 }

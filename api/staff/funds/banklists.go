@@ -217,7 +217,7 @@ func (h *handlers) searchBankCandidates(ctx context.Context, in *struct {
 type bankPartRequest struct {
 	PledgeID string       `json:"pledge_id" minLength:"1" maxLength:"64"`
 	Amount   quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
-	Source   string       `json:"source,omitempty" maxLength:"24" doc:"the funding source that the amount counts towards, for a pledge with several sources"`
+	Source   model.Source `json:"source,omitempty" maxLength:"24" doc:"the funding source that the amount counts towards, for a pledge with several sources"`
 }
 
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
@@ -228,7 +228,7 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 			Row      int               `json:"row" minimum:"1" maximum:"2000000"`
 			PledgeID string            `json:"pledge_id,omitempty" minLength:"1" maxLength:"64" doc:"the id of the pledge that receives the row's whole open amount (open_fen)"`
 			Parts    []bankPartRequest `json:"parts,omitempty" maxItems:"100" doc:"divides the row among pledges, instead of pledge_id; the amounts must add up to open_fen, and all parts are entered or none"`
-			Source   string            `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
+			Source   model.Source      `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
 
 			AboveShare bool `json:"above_share,omitempty" doc:"allows any amount of cash for a home's lift share; the excess is owed back to the home"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
@@ -242,11 +242,11 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 		}
 		choice := bank.Choice{Sheet: r.Sheet, Row: r.Row, AboveShare: r.AboveShare}
 		if r.PledgeID != "" {
-			choice.Parts = []bank.Part{{Field: field, PledgeID: r.PledgeID, Source: fundbody.SourceOf(r.Source)}}
+			choice.Parts = []bank.Part{{Field: field, PledgeID: r.PledgeID, Source: r.Source}}
 		}
 		for j, part := range r.Parts {
 			choice.Parts = append(choice.Parts, bank.Part{Field: fmt.Sprintf("%s.parts[%d]", field, j),
-				PledgeID: part.PledgeID, Amount: part.Amount, Source: fundbody.SourceOf(cmp.Or(part.Source, r.Source))})
+				PledgeID: part.PledgeID, Amount: part.Amount, Source: cmp.Or(part.Source, r.Source)})
 		}
 		choices = append(choices, choice)
 	}

@@ -61,7 +61,7 @@ func newCollectionHomeBody(h dues.AskedHome) collectionHomeBody {
 		body.NotedBy = api.StaffOf(h.NotedBy)
 	}
 	for _, part := range h.Refunds {
-		body.Refunds = append(body.Refunds, fundbody.SourceBody{Source: string(part.Source), Amount: part.Amount})
+		body.Refunds = append(body.Refunds, fundbody.SourceBody{Source: part.Source, Amount: part.Amount})
 	}
 	return body
 }

@@ -99,7 +99,7 @@ func answerWithVoucher(v *model.Voucher, err error) (*api.Body[voucherBody], err
 type entryRequest struct {
 	IDPath
 	Body struct {
-		Source    string        `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
+		Source    model.Source  `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
 		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 		OnDate    quantity.Date `json:"received_on" format:"date" doc:"the date on which the money was received or paid"`
 		Reference string        `json:"reference,omitempty" maxLength:"64" doc:"the number of the bank slip; unique among a pledge's receipts, or refunds, of one source that are not rejected. If omitted, the server numbers the voucher, and only an Idempotency-Key identifies a retry"`
@@ -114,7 +114,7 @@ type entryRequest struct {
 func (in *entryRequest) toEntry() funds.Entry {
 	b := in.Body
 	return funds.Entry{
-		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Source: b.Source, Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Files: b.Files, Replaces: b.Replaces, AboveShare: b.AboveShare,
 	}
 }
@@ -137,7 +137,7 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 	DryRun bool `query:"dry_run" doc:"returns the warnings without storing anything"`
 	Body   struct {
 		Purpose   fundbody.PurposeBody `json:"purpose"`
-		Source    string               `json:"source" enum:"@source,housing_fund,labour"`
+		Source    model.Source         `json:"source" enum:"@source"`
 		Amount    quantity.Fen         `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 		OnDate    quantity.Date        `json:"paid_on" format:"date"`
 		Reference string               `json:"reference" minLength:"1" maxLength:"64" doc:"the number of the invoice or bank slip"`
@@ -154,7 +154,7 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 		return nil, err
 	}
 	entry := funds.Entry{
-		Source: fundbody.SourceOf(b.Source), Amount: b.Amount, OnDate: b.OnDate,
+		Source: b.Source, Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files, CollectionID: b.CollectionID,
 	}
 	if in.DryRun {
