@@ -140,7 +140,7 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 		MaxFen   *quantity.Fen `json:"max_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the maximum amount that the household would pay"`
 		Concerns []string      `json:"concerns,omitempty" maxItems:"5" enum:"@lift_concern"`
 
-		PlanID  string `json:"plan_id,omitempty" maxLength:"64" example:"01k7g3m9q2v8x4c6b5n0r1t7wz" doc:"with will_pay no: the id of the lift plan whose share the owner declines. The home's pledge to that plan is withdrawn; an owner's earlier stance and concerns are kept"`
+		PlanID  string `json:"plan_id,omitempty" maxLength:"64" example:"01k7g3m9q2v8x4c6b5n0r1t7wz" doc:"required with an owner's will_pay no: the id of the lift plan whose share the owner declines. The home's pledge to that plan is withdrawn; an owner's earlier stance and concerns are kept"`
 		Version int    `json:"plan_version,omitempty" minimum:"1" maximum:"100000" example:"1" doc:"with plan_id: the version of the plan that the caller read"`
 	}
 }) (*api.Body[unitIntentsBody], error) {

@@ -34,9 +34,11 @@ func (s *Service) RecordIntent(ctx context.Context, caller model.Caller, t *regi
 
 // StoreIntent stores a household's non-binding opinion on a lift (意愿摸底) in the transaction tx. If the input names a
 // plan whose share the home refuses to pay (Declined), it keeps the owner's earlier answers on whether they want a lift
-// and what worries them. Version 0.4.0 of the mini-program sends an owner's refusal to pay without naming a plan; that
-// refusal applies to all open plans.
+// and what worries them. An owner who refuses to pay must name a plan.
 func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.BoundHome, in model.LiftIntent) error {
+	if len(in.Declined) == 0 && in.WillPay == model.WouldNotPay && t.Relation == model.RelationOwner {
+		return fault.InvalidField("body.plan_id", "不愿意出钱的，请写明是哪个方案")
+	}
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
 	var before model.LiftIntent
 	err := tx.Raw(s.DB.Locked("SELECT * FROM lift_intents WHERE unit_id = ? AND property_id = ?"), t.UnitID,
@@ -55,11 +57,6 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 			in.Concerns = before.Concerns
 		}
 	}
-	if len(in.Declined) == 0 && in.WillPay == model.WouldNotPay && t.Relation == model.RelationOwner {
-		if in.Declined, err = readOpenVersions(tx, t.UnitID); err != nil {
-			return err
-		}
-	}
 	maps.Copy(declined, in.Declined)
 	in.Declined = declined
 	in.Concerns = distinctConcerns(in.Concerns)
@@ -67,20 +64,6 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 		return fmt.Errorf("keep the intent of home %s: %w", t.PropertyID, err)
 	}
 	return messages.MarkAnswered(tx, caller.ID, "unit", t.UnitID)
-}
-
-// readOpenVersions returns the current version number of each open lift plan of a stairwell, by plan id.
-func readOpenVersions(db *gorm.DB, unitID string) (map[string]int, error) {
-	var plans []model.LiftPlan
-	err := db.Raw("SELECT id, version FROM lift_plans WHERE unit_id = ? AND stage = 'open'", unitID).Scan(&plans).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the variants of stairwell %s: %w", unitID, err)
-	}
-	versions := map[string]int{}
-	for i := range plans {
-		versions[plans[i].ID] = plans[i].Version
-	}
-	return versions, nil
 }
 
 // ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A

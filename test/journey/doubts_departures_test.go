@@ -197,7 +197,7 @@ func TestDepartureBySaleIsTheSameHoweverItIsEntered(t *testing.T) {
 				motion, intents := w.openVote(), "/api/v1/units/"+w.unit+"/lift-intents"
 				seller, _ := w.claim("seller", 0, "甲", "document", "verified")
 				family, tenant := w.bind("family", w.home(0), "family"), w.bind("tenant", w.home(0), "tenant")
-				w.Put(seller, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "no"}).Want(200)
+				w.Put(seller, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "unsure"}).Want(200)
 				wantStatus := func(status string, tokens ...string) {
 					t.Helper()
 					for _, token := range tokens {
@@ -260,7 +260,7 @@ func TestDepartureWithoutAnEndingHidesTheIntentToo(t *testing.T) {
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		intents := "/api/v1/units/" + w.unit + "/lift-intents"
 		author, binding := w.claim("author", 0, "甲", "document", "verified")
-		w.Put(author, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "no"}).Want(200)
+		w.Put(author, intents+"/"+w.home(0), map[string]any{"stance": "against", "will_pay": "unsure"}).Want(200)
 		w.Do("DELETE", author, strings.Replace(binding, "staff", "me", 1), nil).Want(204)
 		w.Get(w.bind("next", w.home(0), "owner"), intents).Has(`"mine":[]`)
 	})

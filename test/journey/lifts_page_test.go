@@ -21,8 +21,8 @@ func TestTheLiftsPageHasEachHomesAnswer(t *testing.T) {
 		pledge(0, 100, fields{})
 		pledge(1, 200, fields{"only_if": fields{"min_homes": 3}})
 		say(2, fields{"stance": "neutral", "will_pay": "no", "plan_id": l.plan, "plan_version": 1})
-		say(3, fields{"stance": "want", "will_pay": "yes"})   // says nothing of the share
-		say(4, fields{"stance": "against", "will_pay": "no"}) // has no share
+		say(3, fields{"stance": "want", "will_pay": "yes"})                                         // says nothing of the share
+		say(4, fields{"stance": "against", "will_pay": "no", "plan_id": l.plan, "plan_version": 1}) // has no share
 
 		page := l.Get(l.clerk, l.at("/page")).Want(200)
 		for i, want := range []string{"willing", "conditional", "unwilling", "none", "unwilling", "none"} {

@@ -62,7 +62,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 				t.Errorf("%s", said.Raw)
 			}
 		}
-		s.Put(owners[0], unit+"/lift-intents/"+w.home(0), map[string]any{"stance": "against", "will_pay": "no"}).Want(200)
+		s.Put(owners[0], unit+"/lift-intents/"+w.home(0), map[string]any{"stance": "against", "will_pay": "unsure"}).Want(200)
 		s.Put(tenant, unit+"/lift-intents/"+w.home(0), map[string]any{"stance": "want", "will_pay": "no"}).Code(409,
 			"owner_has_answered")
 		s.Put(owners[0], unit+"/lift-intents/"+w.home(1), map[string]any{"stance": "want", "will_pay": "no"}).Code(403,

@@ -158,20 +158,13 @@ func TestAHomeIsAskedAboutOneVariantAtATime(t *testing.T) {
 	})
 }
 
-// The mini-program of 0.4.0 names no variant.
-func TestANoWithoutAVariantDeclinesThoseThatAreOpen(t *testing.T) {
+func TestAnOwnersNoMustNameItsVariant(t *testing.T) {
 	eachPlannedLift(t, func(_ *testing.T, l *liftAccount) {
-		other := l.Post(l.clerk, lifts, l.fixedTerms(40_000, 60_000, 80_000)).Want(201).Text("id")
 		intent := "/api/v1/units/" + l.unit + "/lift-intents/" + l.home(0)
 		l.Put(l.owners[0], intent, fields{"stance": "want", "will_pay": "unsure"}).Want(200)
+		l.Put(l.owners[0], intent, fields{"stance": "against", "will_pay": "no"}).Want(422).Has("body.plan_id")
 		l.wantPhoneSteps(l.owners[0], "answer_share 60000")
-		l.Put(l.owners[0], intent, fields{"stance": "against", "will_pay": "no"}).Want(200).Has(`"stance":"against"`)
-		l.wantPhoneSteps(l.owners[0])
-		l.wantOfficeAnswers(l.plan, "unwilling")
-		l.wantOfficeAnswers(other, "unwilling")
-
-		l.Post(l.clerk, lifts, l.fixedTerms(30_000, 70_000, 80_000)).Want(201)
-		l.wantPhoneSteps(l.owners[0], "answer_share 30000")
+		l.wantOfficeAnswers(l.plan, "none")
 	})
 }
 
