@@ -26,6 +26,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 		{Name: "correct_finished", Right: model.EditProjects, Refuse: func() error {
 			return refuseCorrectingFinished(s.DB.Read(ctx), v)
 		}},
+		{Name: "stop", Right: model.EditProjects, Refuse: v.checkStoppable},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
 		{Name: "report", Right: model.ReportProjects, Refuse: running},
 		{Name: "add_paper", Right: model.RecordProjects, Refuse: named},

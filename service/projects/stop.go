@@ -173,8 +173,3 @@ func notifyOfStop(r *endings.Run) error {
 	}
 	return messages.NotifyCommunity(r.Tx, p.AreaCode, n, r.Now)
 }
-
-// MayStop reports whether the caller can currently terminate the project.
-func (v *View) MayStop(caller model.Caller) bool {
-	return caller.May(model.EditProjects) && v.checkStoppable() == nil
-}

@@ -101,6 +101,7 @@ func TestAProjectOffersWhatIsNotRefused(t *testing.T) {
 			s.holdsAllowed(token, path, offers{
 				"edit":     func() apitest.Answer { return s.Put(token, path, s.renewal(nil)) },
 				"withdraw": func() apitest.Answer { return s.Post(token, path+"/withdraw", map[string]any{"reason": "重复"}) },
+				"stop":     func() apitest.Answer { return s.Post(token, path+"/stop", map[string]any{"reason": "重复"}) },
 				"set_dates": func() apitest.Answer {
 					return s.Put(token, path+"/dates", map[string]any{"dates": map[string]any{}})
 				},
@@ -119,8 +120,8 @@ func TestAProjectOffersWhatIsNotRefused(t *testing.T) {
 			t.Errorf("%s", problem.Raw)
 		}
 		keeps := []string{"edit", "set_dates", "report", "add_paper", "accept"}
-		holds(s.clerk, keeps...)
-		holds(community, keeps...)
+		holds(s.clerk, append(keeps, "stop")...)
+		holds(community, append(keeps, "stop")...)
 		holds(county, "pass")
 		unused := projects + "/" + s.Post(s.clerk, projects,
 			s.renewal(map[string]any{"estate_id": s.estates["石岭小区"]})).Want(201).Text("id")
@@ -128,7 +129,7 @@ func TestAProjectOffersWhatIsNotRefused(t *testing.T) {
 			t.Errorf("nothing was noted on it: %v", allowed)
 		}
 		s.Post(county, path+"/steps/survey/complete", map[string]any{"pass_reason": "先行"}).Want(200)
-		holds(s.clerk, keeps...)
+		holds(s.clerk, append(keeps, "stop")...)
 		s.Put(s.clerk, path+"/acceptance", map[string]any{"on": s.day(0), "result": "qualified"}).Want(200)
 		holds(s.clerk, append(keeps, "print_acceptance", "print_handover")...)
 	})

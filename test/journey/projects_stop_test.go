@@ -41,7 +41,7 @@ func TestAStoppedProjectKeepsItsHistoryAndEndsItsReminders(t *testing.T) {
 				}
 			}
 		}
-		s.Get(s.clerk, path).Has(`"may_stop":true`)
+		s.Get(s.clerk, path).Has(`"stop"`)
 		s.Post(s.clerk, path+"/stop", object{"reason": "太早", "on": first.AddDays(-1)}).Code(422, "invalid_request")
 		s.Post(s.clerk, path+"/stop?dry_run=true", why).Want(200).Has("2 个问题未销号")
 		isRunning(true)

@@ -277,8 +277,7 @@ type projectBody struct {
 	UpdatedAt     time.Time                            `json:"updated_at"`
 	Steps         []stepBody                           `json:"steps,omitempty" doc:"the project's steps; only in responses with a single project"`
 	Consents      *consentsBody                        `json:"consents,omitempty" doc:"the estate's votes and surveys on consent and satisfaction; only in responses with a single project"`
-	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
-	MayStop       bool                                 `json:"may_stop,omitempty" doc:"true if the caller may stop the project; only in responses with a single project"`
+	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
 
 	Zone         string       `json:"zone,omitempty" doc:"the name of the project's zone (片区)"`
 	ZoneProjects int          `json:"zone_projects,omitempty" doc:"the number of projects in the zone, including this one"`
@@ -394,7 +393,7 @@ func (h *handlers) answerWithProject(ctx context.Context, v *projects.View, err 
 	for _, stage := range stages {
 		b.Steps = append(b.Steps, stepOf(stage, b.Step))
 	}
-	b.Consents, b.MayStop = consentsOf(c), v.MayStop(api.Caller(ctx))
+	b.Consents = consentsOf(c)
 	if b.ZonePayment != nil {
 		b.ZonePayment.MaySet = v.MaySetZonePaid(api.Caller(ctx))
 	}

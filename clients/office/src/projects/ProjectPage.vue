@@ -101,7 +101,7 @@ const handlers = { close, stored }
           <button v-if="may('complete') && p.way?.next?.code !== 'complete_step'" @click="asked = 'complete'">确认完成“{{ openName }}”</button>
           <CorrectButton :id="id" of="projects" :name="p.name" words="更正步骤、查看记录" @corrected="project.refresh" />
           <DeedButton v-if="may('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">{{ p.number }} {{ p.name }}。只用于误建的项目，撤回后从台账中删除，不能恢复。</DeedButton>
-          <ProjectStop v-if="p.may_stop" :id="id" @done="project.refresh" />
+          <ProjectStop v-if="may('stop')" :id="id" @done="project.refresh" />
         </MenuButton>
       </PageHead>
       <ActionNote :refused="print.refused.value" />
