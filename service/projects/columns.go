@@ -118,7 +118,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	{"未销号问题", nil, 10, func(v *View) any { return int64(v.OpenProblems) }, nil},
 	{"当前步骤", nil, 14, func(v *View) any { return v.StatusWords() }, nil},
 	{"县级放行", nil, 30, func(v *View) any { return describeWaivers(v) }, nil},
-}}, {"片区共用", zoneColumns()}, {"居民意见", []column{rateBaseColumn}}})
+}}, {"片区共用", zoneColumns()}})
 
 var columns = func() (all []column) {
 	for _, part := range sections {
@@ -172,14 +172,11 @@ var consentColumns = slices.Concat(
 		rateColumn("满意度调查户数", 10, func(r *Rate) any { return r.Homes }),
 		rateColumn("满意度调查答复", 10, func(r *Rate) any { return r.Answered }),
 		rateColumn("满意率(%)", 10, rateCell),
+		rateColumn("满意率口径", 30, func(r *Rate) any {
+			return cmp.Or(r.DescribeLack(), strings.TrimSuffix(SumRates(r).Describe()+"，"+r.DescribeSource(), "，"))
+		}),
 	},
 )
-
-// rateBaseColumn is the project ledger's column that explains the satisfaction rate's basis. It comes last, so that the
-// columns of earlier releases keep their positions.
-var rateBaseColumn = rateColumn("满意率口径", 30, func(r *Rate) any {
-	return cmp.Or(r.DescribeLack(), strings.TrimSuffix(SumRates(r).Describe()+"，"+r.DescribeSource(), "，"))
-})
 
 func rateColumn(head string, width float64, show func(*Rate) any) column {
 	return column{head, nil, width, func(v *View) any {

@@ -128,8 +128,7 @@ func (s *Service) readConsentsOfFile(ctx context.Context, caller model.Caller,
 	var numbers []string
 	for _, r := range sheet.rows {
 		for i := range r.heads {
-			isThis := func(c column) bool { return c.head == columns[i].head }
-			if isThis(rateBaseColumn) || slices.ContainsFunc(consentColumns, isThis) {
+			if slices.ContainsFunc(consentColumns, func(c column) bool { return c.head == columns[i].head }) {
 				numbers = append(numbers, r.cellText(numberHead))
 				break
 			}
