@@ -400,6 +400,7 @@ type removals []string
 var removedFromAPI = removals{
 	`\S*/motions\S* \S*\.waiting\.(papers_unlogged|papers_unentered|box_unopened)`,
 	`\S*/board\S* \.summary\.(bound_homes|open_willingness_votes|open_owners_votes)`,
+	`\S*/staff/projects/\w+ \.(may_stop|consents\.(willingness|scheme|survey|satisfaction))`,
 }
 
 func (r removals) has(path string) bool {

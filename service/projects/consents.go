@@ -64,13 +64,13 @@ func (c *Consents) Shown() project.Consent {
 	return c.Scheme
 }
 
-// ConsentsOf returns the results of an estate's votes and surveys on its renewal.
+// ConsentsOf returns the results of an estate's votes and surveys on its renewal, without the satisfaction rate.
 func (s *Service) ConsentsOf(ctx context.Context, estateID string) (Consents, error) {
-	all, err := s.consentsOf(ctx, []string{estateID})
+	records, err := s.readConsents(s.DB.Read(ctx), []string{estateID})
 	if err != nil {
 		return Consents{}, err
 	}
-	return *all[estateID], nil
+	return records.findConsents(estateID)
 }
 
 // consentsOf returns the results of the renewal votes and surveys of several estates, keyed by estate ID.

@@ -85,7 +85,6 @@ type BoardRow struct {
 
 	Next      *BoardStep     `json:"-"`
 	Consent   *BoardConsent  `json:"-"`
-	Agreement *Agreement     `json:"-"`
 	Rate      *projects.Rate `json:"-"`
 	Money     *BoardMoney    `json:"-"`
 	LiftMoney *BoardMoney    `json:"-"`

@@ -49,9 +49,6 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 	}
 	for _, row := range rows {
 		s.setBar(row, turnouts)
-		if row.LiftPlanID == "" || row.shown.Source == project.FromOutside {
-			row.Agreement = NewAgreement(row.shown, turnouts)
-		}
 		if row.vote.Stage == model.StagePublished {
 			row.Consent = s.newRunningConsent(row.vote.Motion, turnouts[row.vote.MotionID])
 		}
@@ -65,7 +62,11 @@ func (s *Service) addConsents(ctx context.Context, rows []*BoardRow) error {
 // isShownByVote reports whether a row of the progress board (进展表) should show its own vote's figures. It is false if
 // the row's consent comes from another source, such as a survey or an offline record (线下登记).
 func (r *BoardRow) isShownByVote() bool {
-	return r.Agreement == nil || r.Consent != nil && r.Agreement.MotionID == r.Consent.MotionID
+	if r.LiftPlanID != "" {
+		return r.shown.Source != project.FromOutside
+	}
+	isOwnVote := r.shown.Source == project.FromVote && r.Consent != nil && r.shown.ID == r.Consent.MotionID
+	return r.shown.Source == "" || isOwnVote
 }
 
 func (s *Service) newConsent(m *model.Motion) *BoardConsent {

@@ -67,7 +67,7 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 		e.revertAnnulment(ending)
 		e.wantDecisionEnded(id, nil)
 		e.Get(owner, "/api/v1/inbox").Has("投票结果恢复有效了")
-		if got := e.Get(e.clerk, project); got.Text("consents", "scheme", "outcome") != "passed" {
+		if got := e.Get(e.clerk, project); got.Text("consents", "scheme_agreement", "outcome") != "passed" {
 			t.Errorf("%s", got.Raw)
 		}
 	})
@@ -195,9 +195,8 @@ func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
 		counts := func(id, outcome string) {
 			t.Helper()
 			got := e.Get(e.clerk, project).Want(200)
-			if got.Text("consents", "willingness", "motion_id") != id || got.Text("consents", "willingness", "outcome") != outcome {
-				t.Errorf("want %s %s: %v", id, outcome, got.At("consents"))
-			}
+			wantAt(t, got, id, "consents", "willingness_agreement", "motion_id")
+			wantAt(t, got, outcome, "consents", "willingness_agreement", "outcome")
 		}
 		yes := e.decide("agree", 12, nil)
 		e.decide("oppose", 4, nil) // short of its quorum, and not over a third

@@ -48,7 +48,7 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.qualify(estate)
 		s.carry(estate, nil)
 		if shown := done("survey"); shown.Text("step") != "design" || shown.Text("steps", 0, "status") != "done" ||
-			shown.Text("consents", "willingness", "outcome") != "passed" {
+			shown.Text("consents", "willingness_agreement", "outcome") != "passed" {
 			t.Errorf("%s", shown.Raw)
 		}
 		s.Post(s.clerk, path+"/steps/survey/complete", map[string]any{}).Code(409, "step_done")

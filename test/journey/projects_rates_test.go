@@ -110,7 +110,6 @@ func (r *rater) wantEverywhere(when string, want any, opensGate bool) {
 		"way":               percentOf(r.readWay(0).At("satisfaction")),
 		"estate's page":     percentOf(r.Get(r.clerk, staffAPI+"estates/"+r.ids[0]+"/page").Want(200).At("way", "satisfaction")),
 		"board":             percentOf(r.Get(r.clerk, boardPath).Want(200).At("items", 0, "satisfaction")),
-		"project":           percentOf(project.At("consents", "satisfaction")),
 		"ledger":            read(ledger[2][slices.Index(ledger[1], "满意率(%)")], 1),
 		"county's page":     read(printed, 1),
 		"county's workbook": read(headline[4], 100),

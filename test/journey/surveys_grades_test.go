@@ -51,7 +51,7 @@ func TestProjectsAndAssessmentsUseNoRateOfContradictingGrades(t *testing.T) {
 		{"非常不满意 不满意 一般 满意 非常满意", "分级有误", nil, false},
 	} {
 		s := open(t, apitest.SQLite(t))
-		project := s.Post(s.clerk, projects, s.renewal(object{"estate_id": s.estates["临江花园"]})).Want(201).Text("id")
+		s.Post(s.clerk, projects, s.renewal(object{"estate_id": s.estates["临江花园"]})).Want(201)
 		survey := s.survey("临江花园", object{"questions": []object{
 			{"code": "s", "type": "satisfaction", "label": "总体", "options": gradeByPosition(c.labels)},
 		}})
@@ -61,9 +61,10 @@ func TestProjectsAndAssessmentsUseNoRateOfContradictingGrades(t *testing.T) {
 			object{"visit": "answered", "answers": object{"s": "very_satisfied"}}).Want(200)
 		s.Post(s.clerk, path+"/close", nil).Want(200)
 
-		percent := s.Get(s.clerk, projects+"/"+project).Want(200).At("consents", "satisfaction", "satisfied_percent")
+		way := s.Get(s.clerk, staffAPI+"estates/"+s.estates["临江花园"]+"/way").Want(200)
+		percent := way.At("satisfaction", "satisfied_percent")
 		if percent != c.percent {
-			t.Errorf("%s: the project has %v, want %v", c.labels, percent, c.percent)
+			t.Errorf("%s: the estate has %v, want %v", c.labels, percent, c.percent)
 		}
 		rows := cells(t, s.Get(s.clerk, projects+".xlsx").Want(200))
 		if cell := rows[2][slices.Index(rows[1], "满意率(%)")]; cell != c.cell {

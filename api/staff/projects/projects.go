@@ -276,7 +276,7 @@ type projectBody struct {
 	Passed        []passedBody                         `json:"passed_by_county" doc:"the steps whose conditions the county waived (放行), each with the reason and the unmet conditions"`
 	UpdatedAt     time.Time                            `json:"updated_at"`
 	Steps         []stepBody                           `json:"steps,omitempty" doc:"the project's steps; only in responses with a single project"`
-	Consents      *consentsBody                        `json:"consents,omitempty" doc:"the estate's votes and surveys on consent and satisfaction; only in responses with a single project"`
+	Consents      *consentsBody                        `json:"consents,omitempty" doc:"the residents' willingness to renew and their consent to the scheme; only in responses with a single project"`
 	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
 
 	Zone         string       `json:"zone,omitempty" doc:"the name of the project's zone (片区)"`

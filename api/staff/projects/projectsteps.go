@@ -9,11 +9,8 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
-	"gongdi/model/rule/vote"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
-	"gongdi/service/surveys"
-	"gongdi/service/voting"
 )
 
 func invalidField(location, message string) error { return fault.InvalidField(location, message) }
@@ -50,75 +47,15 @@ func stepOf(stage projects.StepStatus, at string) stepBody {
 }
 
 type consentsBody struct {
-	Willing      *consentBody `json:"willingness,omitempty"`
-	Scheme       *consentBody `json:"scheme,omitempty"`
-	Survey       *askedBody   `json:"survey,omitempty" doc:"the latest closed survey with a consent question"`
-	Satisfaction *askedBody   `json:"satisfaction,omitempty" doc:"the survey or outside record from which the estate's satisfaction rate (满意率) is taken"`
-
 	WillingAgreement *reporting.Agreement `json:"willingness_agreement,omitempty" doc:"the residents' willingness to renew, as used for a step's conditions, taken from whichever source counts"`
 	SchemeAgreement  *reporting.Agreement `json:"scheme_agreement,omitempty"`
 }
 
-type consentBody struct {
-	MotionID      string       `json:"motion_id"`
-	Outcome       vote.Outcome `json:"outcome" enum:"pending,passed,not_passed,undetermined,annulled,replaced"`
-	Heads         int64        `json:"heads,omitempty" doc:"the number of voters on the roll; like participating_heads and agree_heads, given for a sealed vote"`
-	Participating int64        `json:"participating_heads,omitempty"`
-	Agree         int64        `json:"agree_heads,omitempty"`
-}
-
-type askedBody struct {
-	SurveyID string          `json:"survey_id" doc:"the id of the survey; empty for an outside record (线下登记)"`
-	Title    string          `json:"title"`
-	Base     int64           `json:"base" doc:"the number of homes that were asked"`
-	Answered int64           `json:"answered"`
-	EndedAt  time.Time       `json:"ended_at"`
-	Rate     *api.Hundredths `json:"satisfied_percent,omitempty" doc:"the satisfaction rate (满意率) in per cent, given only in satisfaction; omitted if there are no valid answers, the results are hidden to protect anonymity, or the options' grades conflict with their labels"`
-	Valid    int64           `json:"valid,omitempty" doc:"the number of valid answers, which is the denominator of satisfied_percent"`
-	Source   string          `json:"source_note,omitempty" doc:"a note on the satisfaction rate's source, such as an outside record, a question that is not the overall one, or an earlier survey"`
-}
-
-func consentOf(v voting.VoteState) *consentBody {
-	if v.MotionID == "" {
-		return nil
-	}
-	b := &consentBody{MotionID: v.MotionID, Outcome: v.Outcome}
-	if v.Outcome == "" {
-		b.Outcome = "pending"
-		return b
-	}
-	b.Heads, b.Participating, b.Agree = v.Totals.Roll.Heads, v.Totals.Participating().Heads, v.Totals.Agree.Heads
-	return b
-}
-
 func consentsOf(c projects.Consents) *consentsBody {
-	return &consentsBody{Willing: consentOf(c.WillingVote), Scheme: consentOf(c.SchemeVote), Survey: askedOf(c.Survey),
-		Satisfaction: newRateBody(c.Satisfaction), WillingAgreement: reporting.NewAgreement(c.Willing, nil),
-		SchemeAgreement: reporting.NewAgreement(c.Scheme, nil)}
-}
-
-func newRateBody(r *projects.Rate) *askedBody {
-	if r == nil {
-		return nil
+	return &consentsBody{
+		WillingAgreement: reporting.NewAgreement(c.Willing, nil),
+		SchemeAgreement:  reporting.NewAgreement(c.Scheme, nil),
 	}
-	sum := projects.SumRates(r)
-	b := &askedBody{Base: r.Homes, Answered: r.Answered, EndedAt: r.EndedAt, Rate: (*api.Hundredths)(sum.Percent()),
-		Valid: sum.Valid, Source: r.DescribeSource()}
-	if r.Record != nil {
-		b.Title = r.Record.Cite()
-	} else {
-		b.SurveyID = r.Survey.ID
-		b.Title = r.Survey.Title
-	}
-	return b
-}
-
-func askedOf(e *surveys.EstateSurvey) *askedBody {
-	if e == nil {
-		return nil
-	}
-	return &askedBody{SurveyID: e.Survey.ID, Title: e.Survey.Title, Base: e.Homes, Answered: e.Answered,
-		EndedAt: e.EndedAt}
 }
 
 func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struct {

@@ -19,27 +19,13 @@ type estateWay struct {
 	Lacking   []project.Lack                  `json:"lacking" doc:"the requirements of earlier stages that are still unmet"`
 	ProjectID string                          `json:"project_id,omitempty" doc:"the id of the project on which the stage and next step are based"`
 	WorksDone *int                            `json:"works_done_bp,omitempty" doc:"the progress of the works of the project project_id, in hundredths of a percent"`
-	Willing   *estateConsent                  `json:"willingness,omitempty" doc:"the counts of the willingness poll, if it has passed"`
-	Scheme    *estateConsent                  `json:"scheme_vote,omitempty" doc:"the counts of the vote on the scheme, if it has passed"`
 
 	Delays           []project.Gap                              `json:"delays" doc:"the project's overdue milestones and overdue problems"`
 	Verdict          project.Verdict                            `json:"verdict,omitempty" doc:"the verdict of the eligibility findings (排查记录): eligible, incomplete, not_eligible or excluded"`
 	RuledOut         string                                     `json:"ruled_out,omitempty" doc:"why the estate is ineligible or excluded, and what the county can do; omitted once the county has admitted the estate"`
-	Agreement        api.Maybe[reporting.Agreement]             `json:"agreement" doc:"the residents' consent to the scheme, or else their willingness to renew, as on the board (进展表)"`
+	Agreement        api.Maybe[reporting.Agreement]             `json:"agreement" doc:"the residents' consent to the scheme, or else their willingness to renew"`
 	WillingAgreement api.Maybe[reporting.Agreement]             `json:"willingness_agreement"`
 	Satisfaction     api.Maybe[waybody.StaffEstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record (线下登记) from which the estate's satisfaction rate comes"`
-}
-
-type estateConsent struct {
-	Participating int64 `json:"participating_heads"`
-	Agree         int64 `json:"agree_heads"`
-}
-
-func newEstateConsent(c project.Consent) *estateConsent {
-	if c.Source != project.FromVote || c.Outcome != project.Passed {
-		return nil
-	}
-	return &estateConsent{Participating: c.Participating, Agree: c.Agree}
 }
 
 func (h *handlers) showEstateWay(ctx context.Context, in *struct {
@@ -55,11 +41,7 @@ func (h *handlers) readEstateWay(ctx context.Context, estateID string) (estateWa
 		return estateWay{}, err
 	}
 	w := ways[estateID]
-	body := estateWay{
-		Stage: w.Stage, Lacking: w.Lacking,
-		Willing: newEstateConsent(w.Consents.Willing),
-		Scheme:  newEstateConsent(w.Consents.Scheme), Verdict: w.Verdict, RuledOut: w.RuledOut,
-	}
+	body := estateWay{Stage: w.Stage, Lacking: w.Lacking, Verdict: w.Verdict, RuledOut: w.RuledOut}
 	if body.Next, err = waybody.ReadNextStep(ctx, h.Reporting, w.Next); err != nil {
 		return estateWay{}, err
 	}

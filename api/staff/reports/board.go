@@ -77,7 +77,6 @@ type boardItem struct {
 	LiftMoney api.Maybe[reporting.BoardMoney]   `json:"lift_money" doc:"the money of a lift, or of an estate's lifts; null until a home has signed, and for a lift that has ended"`
 	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"the next step; null if nothing is to be done"`
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the figures of one vote: on the scheme or the lift, else on willingness. Use it only for percentages and areas; it may not be the result that counts, which consent_state and bar give"`
-	Agreement api.Maybe[reporting.Agreement]    `json:"agreement" doc:"an estate's consent to its scheme, else its willingness, or a lift's outside record (线下登记); a running survey and a lift's vote are left out. Use it only for matter and words, and otherwise read consent_state and bar"`
 
 	Satisfaction *waybody.StaffEstateSatisfaction `json:"satisfaction,omitempty" doc:"the estate's satisfaction rate (满意率), with its counts and source"`
 }
@@ -131,7 +130,6 @@ func newBoardItem(row *reporting.BoardRow) boardItem {
 	item.LiftMoney.Value = row.LiftMoney
 	item.Next.Value = row.Next
 	item.Consent.Value = row.Consent
-	item.Agreement.Value = row.Agreement
 	item.Satisfaction = waybody.NewEstateSatisfaction(row.Rate)
 	return item
 }

@@ -73,7 +73,7 @@ test('the console leads to the manual, whose pictures load and whose leaflet is 
 test('the demo has what the README says', async (t) => {
   const colleague = await call('', 'POST', '/session', { username: 'demo-colleague', password: 'Gong-Di-2026' })
   const list = async (path) => (await call(colleague.token, 'GET', path)).items
-  const sources = new Set((await list('/board')).flatMap((row) => row.agreement?.source ?? []))
+  const sources = new Set((await list('/board')).flatMap((row) => row.bar?.source ?? []))
   assert.deepEqual([...sources].sort(), ['buildings', 'outside', 'survey', 'vote'])
   assert.match((await list('/todo')).map((job) => job.code).join(), /papers.*bindings/)
 
