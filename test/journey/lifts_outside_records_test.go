@@ -54,7 +54,7 @@ func TestALiftSignedLastYearKeepsItsTrueDates(t *testing.T) {
 		for _, paper := range []string{"/agreement.pdf", "/signatures.pdf", "/shares.pdf"} {
 			wantPrinted(t, l.Get(l.clerk, l.at(paper)).Want(200), outsideMark, "不是本系统的协议文本")
 		}
-		l.Get(l.clerk, boardPath+"/lifts").Want(200).Has(outsideMark)
+		l.Get(l.clerk, boardPath+"/lifts").Want(200).Has(`"label":"线下登记"`, `"detail":"未经本系统计票"`)
 
 		finish := func(step model.Step) apitest.Answer {
 			return l.Put(l.clerk, l.at("/steps/"+string(step)), fields{"done_on": "2025-06-01", "file_ids": []string{l.paperPicture(t)}})

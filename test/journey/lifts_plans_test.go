@@ -70,7 +70,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 		s.Put(owners[0], unit+"/lift-intents/none", map[string]any{"stance": "want", "will_pay": "no"}).Code(404, "not_found")
 		counts := s.Get(owners[7], unit+"/lift-intents").Want(200)
 		if counts.Number("counts", "stance", "want") != 4 || counts.Number("counts", "stance", "against") != 1 ||
-			counts.Number("counts", "will_pay", "unsure") != 4 || len(counts.Items("mine")) != 0 {
+			counts.Number("counts", "will_pay", "unsure") != 5 || len(counts.Items("mine")) != 0 {
 			t.Errorf("%s", counts.Raw)
 		}
 		seen := s.Get(s.clerk, "/api/v1/staff/units/"+w.unit+"/lift-intents").Want(200)

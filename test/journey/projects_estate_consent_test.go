@@ -1,6 +1,7 @@
 package journey
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -35,10 +36,12 @@ func (s *street) wantAgreement(estateID, want string) apitest.Answer {
 	}
 	rows := s.Get(s.clerk, staffAPI+"board").Want(200).Items("items")
 	i := slices.IndexFunc(rows, func(row any) bool { return row.(map[string]any)["estate_id"] == estateID })
-	shown, _ := way.At("agreement").(map[string]any)           // nil if nobody was asked
-	bar, _ := rows[i].(map[string]any)["bar"].(map[string]any) // also shows a survey that is running, or that too few answered
-	if shown != nil && (bar["source"] != shown["source"] || bar["outcome"] != shown["outcome"]) {
-		s.T.Errorf("the board says %v, the way %v", bar, shown)
+	if shown, isAsked := way.At("agreement").(map[string]any); isAsked {
+		bar := rows[i].(map[string]any)["bar"].(map[string]any)
+		outcome := cmp.Or(shown["outcome"], any("hidden"))
+		if bar["source"] != shown["source"] || bar["outcome"] != outcome {
+			s.T.Errorf("the board says %v, the way %v", bar, shown)
+		}
 	}
 	return way
 }
