@@ -204,23 +204,18 @@ func (h *handlers) transcribeAgreement(ctx context.Context, plan *lifts.SeenPlan
 
 // VariantBody holds one home's share and related amounts under one of its stairwell's lift plans.
 type VariantBody struct {
-	PlanID      string           `json:"plan_id"`
-	Title       string           `json:"title"`
-	Version     int              `json:"version"`
-	Status      model.LiftStage  `json:"status" enum:"@plan_status"`
-	ToShare     quantity.Fen     `json:"to_share_fen"`
-	Share       quantity.Fen     `json:"share_fen"`
-	Floor       *int             `json:"floor" nullable:"true"`
-	Area        *quantity.Area   `json:"area_m2" nullable:"true"`
-	Weight      int64            `json:"weight"`
-	WeightTotal int64            `json:"weight_total"`
-	Joins       bool             `json:"joins"`
-	Reason      string           `json:"reason" doc:"a sentence that explains the home's share"`
-	Yearly      quantity.Fen     `json:"yearly_fen"`
-	Back        quantity.Fen     `json:"compensation_fen" doc:"the compensation that the home receives"`
-	Maintenance *quantity.Fen    `json:"maintenance_fund_at_most_fen" nullable:"true" doc:"for owners only: how much of the share the home's maintenance fund (维修资金) balance could cover; null if no balance is recorded"`
-	HousingFund quantity.Fen     `json:"housing_fund_at_most_fen" doc:"for owners only: the most that may be drawn from the housing fund (公积金), which is the home's share"`
-	IfMore      []lifts.MoreJoin `json:"if_more_join" doc:"estimates of the home's share if more homes join, by number of additional homes; an upper bound except in the modes percent_by_floor and floor_then_area"`
+	PlanID  string          `json:"plan_id"`
+	Title   string          `json:"title"`
+	Version int             `json:"version"`
+	Status  model.LiftStage `json:"status" enum:"@plan_status"`
+	ToShare quantity.Fen    `json:"to_share_fen"`
+	Share   quantity.Fen    `json:"share_fen"`
+	Floor   *int            `json:"floor" nullable:"true"`
+	Area    *quantity.Area  `json:"area_m2" nullable:"true"`
+	Joins   bool            `json:"joins"`
+	Reason  string          `json:"reason" doc:"a sentence that explains the home's share"`
+	Yearly  quantity.Fen    `json:"yearly_fen"`
+	Back    quantity.Fen    `json:"compensation_fen" doc:"the compensation that the home receives"`
 }
 
 type myShareBody struct {
@@ -245,7 +240,6 @@ type myShareBody struct {
 
 	OtherInForce string        `json:"other_in_force,omitempty" doc:"the id of the rival lift plan that is in force instead of this one"`
 	Note         string        `json:"note,omitempty" doc:"a note for the resident on what applies and what to do, such as after a lapsed signature, during a buy-in, or when another plan is in force"`
-	SignsLast    bool          `json:"signs_last,omitempty" doc:"true if only this home has yet to sign, so its signature becomes final at once"`
 	SettledPart  *quantity.Fen `json:"settled_part_fen,omitempty" doc:"for a version that lets homes join after a settlement (结算): this home's part of the settled cost that the homes bear"`
 
 	Way          liftStageBody  `json:"way" doc:"the plan's progress, with the same stage that staff see"`
@@ -269,10 +263,9 @@ func newVariantBody(m lifts.OwnShare) VariantBody {
 	return VariantBody{
 		PlanID: m.Plan.ID, Title: m.As.Title, Version: m.As.Version, Status: m.Plan.Stage,
 		ToShare: m.As.ToShare, Share: m.Share.Fen,
-		Floor: m.Share.Floor, Area: m.Share.Area, Weight: m.Share.Weight, WeightTotal: m.Weight,
+		Floor: m.Share.Floor, Area: m.Share.Area,
 		Joins: m.Share.Joins, Reason: m.Reason,
-		Yearly: m.Share.Yearly, Back: m.Share.Compensation, HousingFund: m.HousingFund,
-		IfMore: m.IfMoreJoin,
+		Yearly: m.Share.Yearly, Back: m.Share.Compensation,
 	}
 }
 
@@ -289,17 +282,11 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 		return nil, err
 	}
 	state := way.State
-	of, variants, err := h.Lifts.MyShare(ctx, state.Plan, way.Variants, tie)
-	if err != nil {
-		return nil, err
-	}
+	of, variants := lifts.MyShare(state.Plan, way.Variants, tie)
 	body := myShareBody{PropertyID: tie.PropertyID, Label: tie.Label, VariantBody: newVariantBody(*of),
 		Way: newLiftStage(way), Verdict: state.Verdict, PaperOnly: tie.Tenure == model.TenureOrganisation}
 	for _, m := range variants {
 		body.Variants = append(body.Variants, newVariantBody(m))
-	}
-	if err := h.addMaintenanceCover(ctx, tie, &body); err != nil {
-		return nil, err
 	}
 	body.Relation = tie.Relation
 	body.OutsideRecords = outsidebody.ListConfirmed(state.ListRecords())
@@ -327,7 +314,7 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 		return nil, err
 	}
 	if own := state.Home(tie.PropertyID); own != nil {
-		body.Occupied, body.SignsLast = own.Share.Occupied, state.SignsLast(tie.PropertyID)
+		body.Occupied = own.Share.Occupied
 		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
 		body.Refused = own.Refuses(model.LiftAgreement)
 		body.PaperWaiting = own.AwaitsCheck(model.LiftAgreement)
@@ -373,27 +360,6 @@ func (h *handlers) addOtherHomes(ctx context.Context, unitID string, body *mySha
 		}
 	}
 	return err
-}
-
-// addMaintenanceCover sets, for each lift plan in body, how much of the share the home's maintenance fund (维修资金)
-// balance could cover. It does so only for owners.
-func (h *handlers) addMaintenanceCover(ctx context.Context, tie *registry.BoundHome, body *myShareBody) error {
-	if tie.Relation != model.RelationOwner {
-		return nil
-	}
-	held, err := h.Funds.BalanceOf(ctx, tie.PropertyID)
-	if err != nil || held == nil {
-		return err
-	}
-	cover := func(b *VariantBody) {
-		most := min(held.Balance, b.Share)
-		b.Maintenance = &most
-	}
-	cover(&body.VariantBody)
-	for i := range body.Variants {
-		cover(&body.Variants[i])
-	}
-	return nil
 }
 
 // findOwnHome returns the caller's home with the given ID in a lift plan's stairwell, or the caller's first home there

@@ -244,10 +244,6 @@ func TestSourcesKeepTheirLimits(t *testing.T) {
 		fund := "/api/v1/staff/properties/" + m.home(5) + "/maintenance-fund"
 		m.Put(m.clerk, fund, map[string]any{"balance_fen": 1, "as_of": "2090-01-01"}).Code(422, "invalid_request")
 		m.Put(m.clerk, fund, map[string]any{"balance_fen": 800000, "as_of": m.day}).Want(200)
-		if got := m.Get(m.owners[5], "/api/v1/lift-plans/"+m.plan+
-			"/my-share").Want(200); got.Number("maintenance_fund_at_most_fen") != 800000 {
-			t.Errorf("%s", got.Raw)
-		}
 		m.pledge(5, from("maintenance_fund", 800001)).Code(409, "above_maintenance_balance")
 		id := m.pledge(5, from("maintenance_fund", 800000)).Want(200).Text("id")
 		tenant := s.bind("renter", m.home(6), "tenant")

@@ -114,9 +114,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 		s.Get(stranger, "/api/v1/lift-plans/"+id).Code(404, "not_found")
 		mine := s.Get(owners[5], "/api/v1/lift-plans/"+id+"/my-share?property_id="+w.home(5)).Want(200)
 		if len(mine.Items("variants")) != 2 || mine.Number("share_fen") != made.Number("shares", 5, "share_fen") ||
-			!strings.Contains(mine.Text("reason"), "系数") ||
-			mine.Number("housing_fund_at_most_fen") != mine.Number("share_fen") || len(mine.Items("if_more_join")) != 1 ||
-			mine.Number("if_more_join", 0, "share_fen") >= mine.Number("share_fen") {
+			!strings.Contains(mine.Text("reason"), "系数") {
 			t.Errorf("%s", mine.Raw)
 		}
 		if n := len(s.Get(owners[1], "/api/v1/lift-plans/"+id+"/my-share").Want(200).Items("variants")); n != 2 {
@@ -124,7 +122,7 @@ func TestAStairwellFindsItsLift(t *testing.T) {
 		}
 		s.Get(owners[5], "/api/v1/lift-plans/"+id+"/my-share?property_id="+w.home(4)).Code(403, "not_your_home")
 		if t0 := s.Get(tenant, "/api/v1/lift-plans/"+equal+
-			"/my-share").Want(200); t0.Number("housing_fund_at_most_fen") != 0 || t0.Number("share_fen") != 0 {
+			"/my-share").Want(200); t0.Number("share_fen") != 0 {
 			t.Errorf("%s", t0.Raw)
 		}
 		in := s.Get(s.clerk, lifts+"/"+id+"/buy-in?property_ids="+w.home(last)).Want(200)
