@@ -288,12 +288,8 @@ schemas:
     type: 街道、社区、小区、楼栋或单元
   ResidentPlanTitle:
     advance_fen: 尚未登记开工时，电梯账上已支出的金额，分
-    asks_consent: 占用本户专有部分，业主尚未答复
     paid_without_works: 支出已达总价一半以上，尚未登记开工
-    nothing_to_sign: 我现在不用签字；只标在代表本单元的方案上
     leading: 代表本单元的方案，与管理端看板一致
-    displaced: 已有其他方案生效
-    voted: 当前版本已提交表决
   BillBody: &bill
     label: 门牌
     state: due 待缴，said_paid 已说交了，not_found 说交了 14 天仍未登记，checking 已登记、待复核

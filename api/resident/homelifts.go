@@ -12,14 +12,9 @@ import (
 )
 
 type planTitle struct {
-	ID          string `json:"id"`
-	Title       string `json:"title"`
-	Leading     bool   `json:"leading,omitempty" doc:"true if this plan is the variant that represents the stairwell, as on the office's board (进展表)"`
-	Voted       bool   `json:"voted,omitempty" doc:"true if the plan's current version is being or has been put to the owners' vote"`
-	Displaced   bool   `json:"displaced,omitempty" doc:"true if the plan was put to the vote, but another variant is in force"`
-	AsksConsent bool   `json:"asks_consent,omitempty" doc:"true if the lift would occupy the home's own part (专有部分), and no owner has answered the request for consent; omitted if the caller is not an owner, or the plan has ended or is suspended"`
-
-	NothingToSign bool `json:"nothing_to_sign,omitempty" doc:"for the leading variant: true if the home or all paying homes have signed, the plan has ended or is suspended, signatures await entry from paper, or the caller is not an owner"`
+	ID      string `json:"id"`
+	Title   string `json:"title"`
+	Leading bool   `json:"leading,omitempty" doc:"true if this plan is the variant that represents the stairwell, as on the office's board (进展表)"`
 
 	PaidWithoutWorks bool `json:"paid_without_works,omitempty" doc:"true if at least half of the lift's cost has been spent and no works are recorded" example:"true"`
 
@@ -44,7 +39,7 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 		}
 		body.Next = append(body.Next, question...)
 		for _, v := range variants {
-			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v, home))
+			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v))
 			steps, err := h.listLiftSteps(ctx, v, home)
 			if err != nil {
 				return err
@@ -99,16 +94,9 @@ func (h *handlers) findWithdrawalReason(ctx context.Context, p *model.LiftPlan) 
 	return "", err
 }
 
-func newPlanTitle(v reporting.LiftVariant, home *placedHome) planTitle {
-	own := v.Home(home.PropertyID)
-	maySign := home.Relation == model.RelationOwner && own != nil && !v.HasEnded() && !v.IsSuspended()
-	isVoted := v.Plan.As.MotionID != "" || v.Record != nil
-	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading, Voted: isVoted,
-		PaidWithoutWorks: v.Advance > 0,
-		Advance:          v.Advance,
-		Displaced:        isVoted && v.Rival != nil,
-		AsksConsent:      maySign && own.OwesAnswer(model.LiftConsent),
-		NothingToSign:    v.IsLeading && (!maySign || own.Signed() || v.Formed() || v.AwaitsPaperSignatures())}
+func newPlanTitle(v reporting.LiftVariant) planTitle {
+	return planTitle{ID: v.Plan.Plan.ID, Title: v.Plan.As.Title, Leading: v.IsLeading,
+		PaidWithoutWorks: v.Advance > 0, Advance: v.Advance}
 }
 
 // listLiftSteps returns the home-screen steps that a lift plan asks of a home's owner: to consent to the lift occupying

@@ -170,7 +170,7 @@ func TestALiftPlanOffersWhatIsNotRefused(t *testing.T) {
 		sheet = sign(s.clerk).Want(201).Text("id")
 		page := s.Get(colleague, path+"/page").Want(200)
 		if !contains(page.Items("variants", "items", 0, "allowed"), "confirm_signature") ||
-			page.Number("variant_agreements", 0, "waiting") != 1 || len(page.Items("variant_agreements")) != 1 {
+			page.Number("agreement", "waiting") != 1 || len(page.Items("waiting_sheets")) != 1 {
 			t.Errorf("a stairwell's page: %s", page.Raw)
 		}
 		holds(s.clerk, free...)

@@ -154,8 +154,8 @@ func TestAnOccupiedHomeIsAskedUntilItAnswers(t *testing.T) {
 			"households": []any{map[string]any{"property_id": w.home(0), "occupied": true}}})).Want(201).Text("id")
 		asked := func(token string) (homes int) {
 			got := s.Get(token, homeScreen).Want(200)
-			for i := range got.Items("homes") {
-				if got.At("homes", i, "lift_plans", 0, "asks_consent") == true {
+			for i := range got.Items("next") {
+				if got.Text("next", i, "code") == "consent" {
 					homes++
 				}
 			}

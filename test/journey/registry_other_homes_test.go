@@ -184,10 +184,9 @@ func TestOtherHomesOutlastAnOrdinaryEnding(t *testing.T) {
 		added := "/api/v1/staff/bindings/" + w.addHomes(stranger, 3).Text("items", 0, "id")
 		w.Put(stranger, "/api/v1/lift-plans/"+plan+"/agreement/"+w.home(2),
 			map[string]any{"agreement_version": 1, "accept": true}).Want(200)
-		home := w.Get(stranger, "/api/v1/me/home")
-		if strings.Count(string(home.Raw), `"nothing_to_sign":true`) != 1 {
-			t.Errorf("one of two homes has signed: %s", home.Raw)
-		}
+		share := "/api/v1/lift-plans/" + plan + "/my-share?property_id="
+		wantAt(t, w.Get(stranger, share+w.home(2)).Want(200), true, "agreement", "accept")
+		wantAt(t, w.Get(stranger, share+w.home(3)).Want(200), nil, "agreement")
 		ordinary := w.endBinding(first, "moved_out")
 		for _, binding := range []string{first, added} {
 			w.wantBindings(stranger, 1)

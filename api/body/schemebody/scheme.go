@@ -303,8 +303,6 @@ type SchemeDiffBody struct {
 
 	EstimateBefore quantity.Fen `json:"estimate_before_fen"`
 	EstimateAfter  quantity.Fen `json:"estimate_after_fen"`
-	FundsBefore    quantity.Fen `json:"funds_before_fen"`
-	FundsAfter     quantity.Fen `json:"funds_after_fen"`
 }
 
 // SchemeTextChange is a text or date field that differs between two scheme versions.
@@ -336,7 +334,6 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 		From: d.From.As.Version, To: d.To.As.Version, Reason: d.To.As.Reason,
 		Added: drawingsMissingFrom(d.To, d.From), Removed: drawingsMissingFrom(d.From, d.To),
 		EstimateBefore: d.From.As.Estimate, EstimateAfter: d.To.As.Estimate,
-		FundsBefore: d.From.As.Funds, FundsAfter: d.To.As.Funds,
 	}
 	was, is := &d.From.As, &d.To.As
 	for _, c := range []SchemeTextChange{

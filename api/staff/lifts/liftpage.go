@@ -28,7 +28,6 @@ type liftPageBody struct {
 	Steps     api.List[liftbody.LiftStepBody] `json:"steps"`
 	Hearings  api.List[hearingBody]           `json:"hearings"`
 	Variants  api.List[OfficeLiftBody]        `json:"variants" doc:"all open lift plans of the stairwell"`
-	Signed    []liftbody.LiftStateBody        `json:"variant_agreements" doc:"the signatures on each plan in variants, in the same order"`
 	Scans     map[string][]string             `json:"scans" doc:"the file ids of the scanned paper signatures on all variants, keyed by signature id"`
 
 	Changes map[string][]registry.OutdatedHome `json:"registry_changes" doc:"the homes that have changed in the registry since a plan's shares were computed, keyed by plan id"`
@@ -97,7 +96,6 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *LiftPath)
 			}
 		}
 		body.Variants.Items = append(body.Variants.Items, variant.Body)
-		body.Signed = append(body.Signed, liftbody.LiftState(v.State))
 	}
 	// A withdrawn plan is not among the variants, so add this one explicitly.
 	if err := h.addPapersAndVotes(ctx, &body, append([]lifts.VotedState{w.State}, w.Variants...)); err != nil {
