@@ -380,6 +380,8 @@ var intendedDifferences = map[string]string{
 	`/projects/.* \S+ is (去公示, and was 起草结果公示|/motions/\w+, and was /notices/new\?motion=\w+)$`: "a vote's page posts its result",
 
 	`/projects/.* \.steps\.links\.willingness is /motions/new\S+, and was \S+do=ask_willingness$`: "a poll has one form",
+
+	`/staff/projects/\w+ \.allowed has 6 items, and had 5$`: "stop replaces may_stop",
 }
 
 func isIntended(difference string) bool {
