@@ -69,7 +69,6 @@ staff_tasks:
       - {id: post-staff-buildings-id-renumber, summary: 更改楼栋号}
       - {id: post-staff-units-id-renumber, summary: 更改单元号}
       - {id: post-staff-estates-id-retire, summary: 申请注销小区及其房屋}
-      - {id: post-staff-estates-id-retire-confirm, summary: 复核小区注销}
   - name: 房屋和业主
     description: 补全房屋，登记电话，查看姓名
     operations:
@@ -127,13 +126,10 @@ staff_tasks:
       - {id: post-staff-properties-id-transfer, summary: 登记过户（买卖、继承或赠与）}
       - {id: post-staff-properties-id-deaths, summary: 登记产权人去世（须复核）}
       - {id: post-staff-bindings-id-end, summary: 解除居民与房屋的绑定}
-      - {id: post-staff-bindings-id-end-confirm, summary: 复核解除绑定}
       - {id: post-staff-properties-id-retire, summary: 申请注销房屋}
-      - {id: post-staff-properties-id-retire-confirm, summary: 复核房屋注销}
       - {id: post-staff-endings-id-confirm, summary: 复核变更登记或其撤回}
       - {id: post-staff-endings-id-decline, summary: 驳回或取消待复核的变更登记}
       - {id: post-staff-endings-id-revert, summary: 撤回变更登记}
-      - {id: post-staff-endings-id-strike, summary: 作废因变更而待核实的投票和签字（须复核）}
       - {id: post-staff-endings-id-tasks-task_id-complete, summary: 登记变更后续事项的办理结果}
   - name: 起草和管理表决
     description: 意愿征询和业主表决；起草、发布见“入门”
@@ -273,7 +269,6 @@ staff_tasks:
       - {id: post-staff-motions-id-evidence-requests-request_id-answer, summary: 批准或拒绝证据包申请}
       - {id: post-staff-motions-id-ask-again, summary: 起草重新表决，以取代原决定}
       - {id: post-staff-motions-id-annul, summary: 登记表决、业主大会或其中一项议题被撤销}
-      - {id: post-staff-motions-id-annul-confirm, summary: 复核撤销决定的登记}
   - name: 业主大会和选举
     description: 多项议题共用一份名册、一张票
     operations:
@@ -468,7 +463,6 @@ staff_tasks:
       - {id: get-staff-estates-id-findings-aspect-files-file_id, summary: 下载摸底的照片或材料}
       - {id: get-staff-outside-records-roll, summary: 获取线下登记可参考的总户数和总面积}
       - {id: post-staff-outside-records, summary: 登记线下办过的征询、表决、公示或调查}
-      - {id: post-staff-outside-records-id-confirm, summary: 复核线下登记}
   - name: 改造方案
     description: 编制、公示和表决
     operations:

@@ -45,7 +45,7 @@ func (s *Server) registerRoutes() {
 		Representations: s.Representations, Voting: s.Voting, Waiting: s.Waiting,
 	})
 	voting.Register(s.API, voting.Services{
-		Endings: s.Endings, Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,
+		Files: s.Files, Registry: s.Registry, Reporting: s.Reporting, Texting: s.Texting,
 		Voting: s.Voting, Doubts: s.Doubts,
 	})
 	notices.Register(s.API, notices.Services{

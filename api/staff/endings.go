@@ -1,7 +1,6 @@
 package staff
 
 import (
-	"context"
 	"time"
 
 	"gongdi/api"
@@ -30,32 +29,6 @@ type EndingFields struct {
 func (f EndingFields) ToRequest(kind, subjectID, cause string, input any) endings.Request {
 	return endings.Request{Kind: kind, SubjectID: subjectID, Cause: cause, On: f.On, Reason: f.Reason,
 		FileIDs: f.FileIDs, Input: input}
-}
-
-// Confirmation is the request by which a second member of staff (复核人) confirms a proposed change record (变更登记), such as
-// a sale or a death.
-type Confirmation struct {
-	EndingPath
-	Body *struct {
-		Reason string `json:"reason,omitempty" maxLength:"500"`
-	}
-}
-
-// Reason returns the reason given in the request, or "" if there is none.
-func (c *Confirmation) Reason() string {
-	if c.Body == nil {
-		return ""
-	}
-	return c.Body.Reason
-}
-
-// ConfirmEnding returns the handler by which a second member of staff confirms the proposed change record (变更登记) of the
-// given kind for the object in the path.
-func ConfirmEnding(s *endings.Service,
-	kind string) func(context.Context, *Confirmation) (*api.Body[EndingBody], error) {
-	return func(ctx context.Context, in *Confirmation) (*api.Body[EndingBody], error) {
-		return AnswerWithEnding(s.ConfirmSubject(ctx, api.Caller(ctx), kind, in.ID, in.Reason(), in.DryRun))
-	}
 }
 
 // EndingBody is a recorded change (变更登记), such as a sale, death or annulment, with its history.

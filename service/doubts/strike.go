@@ -107,9 +107,9 @@ func (d *Doubt) describe() string {
 	return "“" + a.Title + "”中" + d.Label() + "的" + model.ActWords[a.Kind] + "存疑（" + d.Why + "）"
 }
 
-// NewStrikeEvent returns the definition of a staff action that follows the registration of an owner's death, or of an
-// impostor's account. The action invalidates (作废), all at once, the disputed signatures and ballots that were submitted
-// with that person's account. It leaves out ballots in votes whose counting has ended.
+// NewStrikeEvent returns the definition of a change record (变更登记) that invalidates (作废), all at once, the disputed
+// signatures and ballots of a dead owner's or an impostor's account, except in votes whose counting has ended. No
+// endpoint creates such a record; stored ones can be listed, confirmed and reverted.
 func (s *Service) NewStrikeEvent() endings.Event {
 	return endings.Event{
 		Kind: registry.KindStrike, Title: "作废投票和签署", Right: model.ReviewEndings, ReadRight: model.DecideBindings,

@@ -191,8 +191,8 @@ func TestAnAnnulledElectionSeatsNobodyOnTheCommittee(t *testing.T) {
 	eachCommittee(t, func(t *testing.T, e *smallEstate, body string) {
 		annul := func(vote apitest.Answer) {
 			path := staffAPI + "motions/" + vote.Text("motions", 0, "id") + "/annul"
-			e.Post(e.clerk, path, fields{"by": "court", "document": "民初1号", "on": e.day(0), "reason": "程序违法"}).Want(200)
-			e.Post(e.Staff(model.RoleStreet, apitest.Street), path+"/confirm", nil).Want(200)
+			ending := e.Post(e.clerk, path, fields{"by": "court", "document": "民初1号", "on": e.day(0), "reason": "程序违法"}).Want(200)
+			e.Post(e.Staff(model.RoleStreet, apitest.Street), staffAPI+"endings/"+ending.Text("id")+"/confirm", nil).Want(200)
 		}
 		e.vacateSeats(body, 1)
 		annul(e.hold("F", e.electionOfAll("F", nil)))

@@ -32,10 +32,10 @@ func TestDecisionAnnulledKeepsItsSignedCount(t *testing.T) {
 			e.Post(e.clerk, path+"/annul", body).Want(422).Has("body." + field)
 		}
 		e.Post(e.clerk, path+"/annul?dry_run=true", e.judgment()).Want(200).Has("居民 1 人")
-		e.Post(e.clerk, path+"/annul", e.judgment()).Want(200)
-		e.Post(e.clerk, path+"/annul/confirm", nil).Code(403, "own_ending")
+		confirm := staffAPI + "endings/" + e.Post(e.clerk, path+"/annul", e.judgment()).Want(200).Text("id") + "/confirm"
+		e.Post(e.clerk, confirm, nil).Code(403, "own_ending")
 		e.wantDecisionEnded(id, nil)
-		ending := e.Post(e.Staff(model.RoleStreet, apitest.Street), path+"/annul/confirm", nil).Want(200)
+		ending := e.Post(e.Staff(model.RoleStreet, apitest.Street), confirm, nil).Want(200)
 		e.wantDecisionEnded(id, "annulled")
 		e.Post(e.clerk, path+"/annul", e.judgment()).Code(409, "motion_annulled")
 		e.Get(e.clerk, project).Has("改造方案的表决已撤销")

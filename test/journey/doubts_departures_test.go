@@ -7,9 +7,33 @@ import (
 	"time"
 
 	"gongdi/api/apitest"
+	"gongdi/model"
 	"gongdi/service/document/papertest"
 	"gongdi/service/evidence/evidencetest"
+	"gongdi/service/registry"
+	"gongdi/service/support/endings"
 )
+
+// storeStrike stores a proposal to strike all that an ending has put in doubt, as an upgraded database may hold one.
+func (w *households) storeStrike(ending string) string {
+	w.T.Helper()
+	clerk := model.Caller{Kind: model.StaffSession, ID: w.Get(w.clerk, staffAPI+"session").Want(200).Text("id"),
+		Role: model.RoleStreet, AreaCode: apitest.Street}
+	request := endings.Request{Kind: registry.KindStrike, SubjectID: ending, Reason: "已核实"}
+	strike, err := w.Endings.Submit(w.T.Context(), clerk, request, false)
+	apitest.Check(w.T, err)
+	return strike.ID
+}
+
+// strikeBallotIn has two people strike the one doubted ballot of a motion.
+func (w *households) strikeBallotIn(motion string) {
+	w.T.Helper()
+	list := w.Get(w.clerk, doubtsPath+"?status=open&motion_id="+motion).Want(200).Has(`"total":1`)
+	decide := doubtsPath + "/" + list.Text("items", 0, "id") + "/decide"
+	ruling := fields{"outcome": "struck", "reason": "已核实"}
+	w.Post(w.clerk, decide, ruling).Want(202)
+	w.Post(w.Staff(model.RoleStreet, apitest.Street), decide, ruling).Want(200).Has(`"status":"struck"`)
+}
 
 func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 	t.Parallel()
@@ -30,10 +54,10 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		why := map[string]any{"reason": "号码已易主", "cause": "not_the_person"}
 		w.Post(w.clerk, binding+"/end?dry_run=true", why).Want(200).Has("投票委托", "表决票存疑", "签字存疑")
 		ending := w.Post(w.clerk, binding+"/end", why).Want(200).Text("id")
-		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
-		w.Post(w.clerk, binding+"/end/confirm", nil).Want(403)
+		w.wantDoubts()
+		w.act(w.clerk, ending, "confirm").Want(403)
 		w.cast(stranger, motion, 0, "agree").Want(200)
-		w.Post(w.second, binding+"/end/confirm", nil).Want(200)
+		w.act(w.second, ending, "confirm").Want(200)
 		w.Post(w.clerk, binding+"/end", why).Code(409, "binding_ended")
 
 		w.cast(stranger, motion, 0, "oppose").Want(403)
@@ -49,9 +73,10 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		w.Get(w.clerk, "/api/v1/staff/bindings?status=pending").Has(`"ended_before":true`)
 		w.page(0).Has(`"participation":"online"`)
 
-		strike := w.actTogether(ending, "strike").Text("id")
+		strike := w.storeStrike(ending)
+		w.act(w.second, strike, "confirm").Want(200).Has("作废本户在表决")
 		w.page(0).Has(`"participation":"none"`, `"status":"withdrawn"`)
-		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
+		w.wantDoubts()
 		w.cast(owner, motion, 0, "oppose").Want(200)
 
 		w.act(w.clerk, ending, "revert").Code(409, "ending_built_on")
@@ -80,9 +105,9 @@ func TestDepartureLeavesAVerdictUndeterminedAndASealedOneAlone(t *testing.T) {
 		const motions = "/api/v1/staff/motions/"
 		w.Post(w.clerk, motions+sealed+"/close", map[string]any{"reason": "都投了"}).Want(200)
 		w.Do("DELETE", stranger, strings.Replace(binding, "staff", "me", 1), nil).Want(204) // moving out shields nothing
-		ended := w.Post(w.clerk, "/api/v1/staff/bindings/"+w.page(0).Text("past_bindings", 0, "id")+"/end",
+		w.Post(w.clerk, "/api/v1/staff/bindings/"+w.page(0).Text("past_bindings", 0, "id")+"/end",
 			map[string]any{"reason": "冒用", "cause": "not_the_person"}).Want(200)
-		w.actTogether(ended.Text("id"), "strike")
+		w.strikeBallotIn(running)
 		w.Get(w.clerk, doubtsPath+"?status=open").Has(sealed, `"total":1`)
 		w.Post(w.clerk, motions+running+"/close", map[string]any{"reason": "都投了"}).Want(200)
 		w.Get(w.clerk, motions+sealed+"/tally").Has(`"outcome":"passed"`)
@@ -121,7 +146,8 @@ func TestDepartureOfAnOwnerWhoseHeirIsApproved(t *testing.T) {
 			"name": "测试戊", "phone": "19900000791", "words": "公证书", "died_on": w.day(-3), "file_ids": []string{w.paperPicture(t)}}).Want(201)
 		w.Post(w.second, "/api/v1/staff/representations/"+entered.Text("id")+"/approve", nil).Want(200)
 		death := w.endings(0).Text("items", 0, "id")
-		w.actTogether(death, "strike").Has("作废本户在表决")
+		w.strikeBallotIn(motion)
+		w.endings(0).Has("作废本户在表决")
 		w.cast(heir, motion, 0, "agree").Want(200)
 		for _, token := range []string{dead, agent, paperAgent} {
 			w.cast(token, motion, 0, "oppose").Want(403)
@@ -148,7 +174,7 @@ func TestDepartureByDeathLeavesTheVoteToCoOwnersAndRegisteredHeirs(t *testing.T)
 		death := w.reportDeath(1, 0).Want(200).Text("id")
 		w.cast(dead, motion, 1, "agree").Want(200)
 		w.act(w.second, death, "confirm").Want(200)
-		w.act(w.clerk, death, "strike").Code(409, "nothing_to_strike") // cast on the day itself
+		w.wantDoubts() // cast on the day itself
 		w.cast(dead, motion, 1, "oppose").Want(403)
 		w.cast(widow, motion, 1, "oppose").Want(200)
 		w.actTogether(death, "revert")
@@ -246,7 +272,7 @@ func TestDepartureEndsASellersRemainingSay(t *testing.T) {
 		w.cast(seller, motion, 0, "agree").Want(200)
 		w.act(w.second, ending, "confirm").Want(200)
 		w.cast(seller, motion, 0, "oppose").Want(403)
-		w.act(w.clerk, ending, "strike").Code(409, "nothing_to_strike")
+		w.wantDoubts()
 		w.actTogether(ending, "revert")
 		w.cast(seller, motion, 0, "oppose").Want(200)
 		w.openVote()

@@ -50,7 +50,7 @@ func TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople(t *testing.T) {
 		s.wantLeftToOthers(s.clerk, "endings")
 		s.Post(h.Staff(model.RoleAdmin, apitest.Street), ending+"/confirm", nil).Want(404)
 		wantState("proposed", false, true)
-		done := s.Post(second, retire+"/confirm", nil).Want(200)
+		done := s.Post(second, ending+"/confirm", nil).Want(200)
 		if len(done.Items("consequences")) == 0 || !slices.Equal(done.Items("consequences"), preview.Items("consequences")) {
 			t.Errorf("previewed %s, done %s", preview.Raw, done.Raw)
 		}

@@ -22,8 +22,8 @@ func (s *street) judgment() fields {
 // annulDecision records an annulment with two people and returns the ending.
 func (s *street) annulDecision(id string) apitest.Answer {
 	s.T.Helper()
-	s.Post(s.clerk, decisionPath+id+"/annul", s.judgment()).Want(200)
-	return s.Post(s.Staff(model.RoleStreet, apitest.Street), decisionPath+id+"/annul/confirm", nil).Want(200)
+	ending := s.Post(s.clerk, decisionPath+id+"/annul", s.judgment()).Want(200).Text("id")
+	return s.Post(s.Staff(model.RoleStreet, apitest.Street), staffAPI+"endings/"+ending+"/confirm", nil).Want(200)
 }
 
 func (s *street) revertAnnulment(ending apitest.Answer) {

@@ -89,8 +89,8 @@ func TestACollectionIsDraftedFrozenAndCorrected(t *testing.T) {
 		c.wantHomes("asked_fen", 0, 80000, 90000, 100000, 5)
 		c.wantHomes("promised_fen", 0, 78550, 0, 0, 0)
 		c.promise(0, 60000).Code(409, "collection_amount_changed")
-		c.Post(c.clerk, staffHomes+c.flats[2]+"/retire", object{"reason": "重复"}).Want(200)
-		c.Post(c.colleague, staffHomes+c.flats[2]+"/retire/confirm", nil).Want(200)
+		ending := c.Post(c.clerk, staffHomes+c.flats[2]+"/retire", object{"reason": "重复"}).Want(200).Text("id")
+		c.Post(c.colleague, staffAPI+"endings/"+ending+"/confirm", nil).Want(200)
 		c.wantHomes("asked_fen", 0, 80000, 100000, 5)
 
 		c.id = c.Post(c.clerk, collectionsPath, c.terms(nil)).Want(201).Text("id")

@@ -19,7 +19,6 @@ func TestWhatLiesElsewhereIsNotThere(t *testing.T) {
 	voter, home := homeOf(s.voters(motion)[0])
 	ids := s.things(motion, voter, home)
 	ids["checklists"] = motion
-	ids["outside-records"] = ids["endings"]
 	const elsewhere = apitest.Street + "002"
 	neighbour := s.Staff(model.RoleCommunity, elsewhere)
 	asked := 0

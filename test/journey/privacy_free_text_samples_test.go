@@ -145,8 +145,8 @@ func sendTextsAboutHomes(t *testing.T) {
 		deed := fields{"owners": owners, "certificate": "黔2026不动产权第77号", "reason": privateText}
 		added := wantAccepted(w.Post(w.clerk, estate+"/properties",
 			withFields(fields{"building": "1栋", "unit": "1单元", "room": "601", "area_m2": 80}, deed))).Text("id")
-		wantAccepted(w.Post(w.clerk, staffHomes+added+"/retire", why))
-		wantAccepted(w.Post(w.second, staffHomes+added+"/retire/confirm", why))
+		retirement := wantAccepted(w.Post(w.clerk, staffHomes+added+"/retire", why)).Text("id")
+		wantAccepted(w.Post(w.second, staffAPI+"endings/"+retirement+"/confirm", why))
 
 		collection := w.Post(w.clerk, collectionsPath, fields{"scope": fields{"type": "unit", "id": w.unit}, "title": "整修",
 			"basis": "per_home", "amount_fen": 500, "due_on": w.day(30),
@@ -168,8 +168,8 @@ func sendTextsAboutHomes(t *testing.T) {
 		wantAccepted(w.Post(owner, "/api/v1/me/grants",
 			fields{"voter_id": voter, "agent_phone": "19900000088", "until": w.Now().Add(time.Hour)}))
 		wantAccepted(w.cast(owner, motion, 1, "agree"))
-		wantAccepted(w.Post(w.clerk, binding+"/end", why))
-		wantAccepted(w.Post(w.second, binding+"/end/confirm", why))
+		departure := wantAccepted(w.Post(w.clerk, binding+"/end", why)).Text("id")
+		wantAccepted(w.Post(w.second, staffAPI+"endings/"+departure+"/confirm", why))
 
 		// A sale from before the vote proposes a correction of its roll, whose reason is public.
 		wantAccepted(w.Post(w.clerk, staffHomes+w.home(0)+"/transfer", withFields(fields{"transferred_on": w.day(-60)}, deed)))

@@ -65,8 +65,9 @@ func TestACopySaysWhyABindingEnded(t *testing.T) {
 		for cause, want := range map[string]any{"moved_out": "房东来电说明", "not_the_person": nil} {
 			tenant := w.bind(cause, w.home(0), "tenant")
 			end := staffAPI + "bindings/" + w.Get(tenant, "/api/v1/me").Text("bindings", 0, "id") + "/end"
-			if w.Post(w.clerk, end, object{"reason": "房东来电说明", "cause": cause}).Want(200).Text("status") == "proposed" {
-				w.Post(w.second, end+"/confirm", object{"reason": "属实"}).Want(200)
+			ending := w.Post(w.clerk, end, object{"reason": "房东来电说明", "cause": cause}).Want(200)
+			if ending.Text("status") == "proposed" {
+				w.Post(w.second, staffAPI+"endings/"+ending.Text("id")+"/confirm", object{"reason": "属实"}).Want(200)
 			}
 			mine := w.Get(w.Resident(cause), "/api/v1/me/data").Want(200)
 			ended := mine.At("kept", "ended_bindings", 0).(map[string]any)

@@ -203,7 +203,7 @@ func (r recorder) newRecord(estate, kind string, more fields) fields {
 func (r recorder) record(estate, kind string, more fields) apitest.Answer {
 	r.T.Helper()
 	id := r.Post(r.clerk, recordsPath, r.newRecord(estate, kind, more)).Want(201).Text("id")
-	return r.Post(r.second, recordsPath+"/"+id+"/confirm", nil).Want(200)
+	return r.Post(r.second, staffAPI+"endings/"+id+"/confirm", nil).Want(200)
 }
 
 func (r recorder) takeBack(id string) apitest.Answer {

@@ -16,11 +16,10 @@ func TestOnePersonAloneMakesNoOutsideRecord(t *testing.T) {
 		owner := r.bind("owner", r.stairwell("甲").home(0), "owner")
 		community := recorder{&street{App: r.App, clerk: r.second, estates: r.estates}, ""}
 		id := r.Post(r.second, recordsPath, community.newRecord("甲", "willingness", nil)).Want(201).Text("id")
-		confirm := recordsPath + "/" + id + "/confirm"
+		confirm := staffAPI + "endings/" + id + "/confirm"
 		r.Post(r.second, confirm, nil).Code(403, "own_ending")
 		other := r.Staff(model.RoleCommunity, apitest.Street)
 		r.Post(other, confirm, nil).Code(403, "record_needs_street")
-		r.Post(other, "/api/v1/staff/endings/"+id+"/confirm", nil).Code(403, "record_needs_street")
 		r.wantMention(other, "/api/v1/staff/todo", "变更登记待复核", false)
 		r.wantMention(r.clerk, "/api/v1/staff/todo", "变更登记待复核", true)
 		r.wantSource("甲", "")
@@ -155,7 +154,7 @@ func TestAnEstateBeginsWhereItsPaperLeftOff(t *testing.T) {
 		}
 		vote := r.Post(r.clerk, recordsPath, r.newRecord("甲", "scheme", nil)).Want(201).Text("id")
 		r.wantWay("甲", "scheme check_record")
-		r.Post(r.second, recordsPath+"/"+vote+"/confirm", fields{"reason": "已对照原件"}).Want(200)
+		r.Post(r.second, staffAPI+"endings/"+vote+"/confirm", fields{"reason": "已对照原件"}).Want(200)
 		r.wantWay("甲", "vote post_scheme")
 		r.record("甲", "publicity", nil)
 		r.Post(r.clerk, project+"/steps/design/complete", fields{}).Want(200)

@@ -319,8 +319,9 @@ func (f *placesFixture) confirm(path string) apitest.Answer {
 
 func (f *placesFixture) retire(place string, fields ...string) (ending string) {
 	f.T.Helper()
-	f.post(place+"/retire", fields...).Want(200)
-	return "/endings/" + f.confirm(place+"/retire").Want(200).Text("id")
+	ending = "/endings/" + f.post(place+"/retire", fields...).Want(200).Text("id")
+	f.confirm(ending).Want(200)
+	return ending
 }
 
 func (f *placesFixture) renumber(place string, fields ...string) (ending string) {

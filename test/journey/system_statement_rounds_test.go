@@ -205,7 +205,7 @@ func (p *countedPhone) playRenewal(round int) {
 
 	record := p.Post(p.clerk, recordsPath, object{"scope": object{"type": "estate", "id": estate}, "kind": "publicity",
 		"began_on": p.day(-9), "ended_on": p.day(-1), "organiser": "居民委员会", "file_ids": []string{p.newScan()}}).Want(201).Text("id")
-	p.Post(p.Staff(model.RoleStreet, apitest.Street), recordsPath+"/"+record+"/confirm", nil).Want(200)
+	p.Post(p.Staff(model.RoleStreet, apitest.Street), staffAPI+"endings/"+record+"/confirm", nil).Want(200)
 	p.read("/outside-records/{id}", record)
 }
 

@@ -207,7 +207,7 @@ func TestServiceIsNotWhatAnImpostorOpened(t *testing.T) {
 		w.Get(stranger, "/api/v1/motions/"+motion).Want(200)
 		served(1)
 		ending := w.Post(w.clerk, binding+"/end", object{"reason": "冒用", "cause": "not_the_person"}).Want(200).Text("id")
-		w.Post(w.second, binding+"/end/confirm", nil).Want(200)
+		w.act(w.second, ending, "confirm").Want(200)
 		served(0)
 		w.actTogether(ending, "revert")
 		served(1)

@@ -147,15 +147,14 @@ func (w *world) strike() bool {
 	if a == nil || !w.castFor(a, w.runningVotesOf(a)[0]) {
 		return false
 	}
-	ended := w.record(w.clerk(a.home.estate), "POST /staff/bindings/"+a.binding+"/end", object{"cause": "not_the_person"}, nil)
-	w.record(w.street, "POST /staff/endings/"+ended.id+"/strike", object{}, nil)
-	a.isImpostor = true
-	for _, own := range filter(w.acts, func(own *act) bool { return own.author() == a && own.stake == nil }) {
-		if own.vote == nil || isRunning(own.vote) {
-			own.strike()
+	w.endAsImpostor(a)
+	for _, d := range listOpenDoubts(w.acts) {
+		last := d.latest()
+		isUndecided := last.vote == nil || isRunning(last.vote)
+		if d.cause == "impostor" && last.author() == a && last.stake == nil && isUndecided {
+			w.decideAs(d, "struck")
 		}
 	}
-	a.ended = true
 	return true
 }
 

@@ -51,8 +51,17 @@ func (h *handlers) list(ctx context.Context, in *struct {
 	return api.Answer(api.ListOf(views, total, staff.NewEndingBody)), nil
 }
 
-func (h *handlers) confirm(ctx context.Context, in *staff.Confirmation) (*answer, error) {
-	return staff.AnswerWithEnding(h.Endings.Confirm(ctx, api.Caller(ctx), in.ID, in.Reason(), in.DryRun))
+func (h *handlers) confirm(ctx context.Context, in *struct {
+	staff.EndingPath
+	Body *struct {
+		Reason string `json:"reason,omitempty" maxLength:"500"`
+	}
+}) (*answer, error) {
+	var reason string
+	if in.Body != nil {
+		reason = in.Body.Reason
+	}
+	return staff.AnswerWithEnding(h.Endings.Confirm(ctx, api.Caller(ctx), in.ID, reason, in.DryRun))
 }
 
 func (h *handlers) decline(ctx context.Context, in *staff.ReasonBody) (*answer, error) {

@@ -20,12 +20,6 @@ func (h *handlers) registerOutsideRecords(a *api.API) {
 	api.Handle(a, staff.GetRoute("/outside-records/roll", projectTag,
 		"the registry's totals for an estate or stairwell, as defaults for an outside record's roll",
 		model.EditProjects), h.showRoll)
-	confirm := staff.PostRoute("/outside-records/{id}/confirm", projectTag,
-		"confirm an outside record as the second person; one of the two must be from the street", model.EditProjects)
-	confirm.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Endings.CheckVisible(ctx, caller, param("id"))
-	}
-	api.Handle(a, confirm, staff.ConfirmEnding(h.Endings, outside.KindRecorded))
 }
 
 type recordedCount struct {

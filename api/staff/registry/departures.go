@@ -11,25 +11,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-// registerDepartures declares the routes that end a resident's binding to a home (绑定), record an owner's death, and
-// invalidate the ballots and signatures that such a change has put in doubt.
+// registerDepartures declares the routes that end a resident's binding to a home (绑定) and record an owner's death.
 func (h *handlers) registerDepartures(a *api.API) {
-	const tag = "绑定审核"
-	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/end", tag,
+	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/end", "绑定审核",
 		"end an account's binding to a home; an owner's needs a second person during an owners' vote",
 		model.DecideBindings)), h.endBinding)
-	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/end/confirm", tag,
-		"confirm the end of a binding as the second person",
-		model.DecideBindings)), staff.ConfirmEnding(h.Endings, registry.KindBindingEnd))
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/deaths", "房屋档案",
 		"record an owner's death; it waits for a second person", model.EditRegistry)), h.recordDeath)
-	strike := staff.PostRoute("/endings/{id}/strike", tag,
-		"void the ballots and strike the signatures that an ending has put in doubt; it waits for a second person",
-		model.ReviewEndings)
-	strike.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Endings.CheckVisible(ctx, caller, param("id"))
-	}
-	api.Handle(a, strike, h.strikeDoubted)
 }
 
 func (h *handlers) endBinding(ctx context.Context, in *struct {
@@ -55,13 +43,5 @@ func (h *handlers) recordDeath(ctx context.Context, in *struct {
 	b := &in.Body
 	q := endings.Request{Kind: registry.KindDeath, SubjectID: b.OwnerID, On: b.On, Reason: b.Reason, FileIDs: b.FileIDs,
 		Input: registry.Death{PropertyID: in.ID}}
-	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
-}
-
-func (h *handlers) strikeDoubted(ctx context.Context, in *struct {
-	staff.EndingPath
-	Body staff.EndingFields
-}) (*api.Body[staff.EndingBody], error) {
-	q := in.Body.ToRequest(registry.KindStrike, in.ID, "", nil)
 	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), q, in.DryRun))
 }

@@ -17,14 +17,8 @@ func (h *handlers) registerPlaces(a *api.API) {
 		return staff.PostRoute(path, "房屋档案", summary, model.EditRegistry)
 	}
 	api.Handle(a, h.onHome(post("/properties/{id}/retire", "propose to retire a home")), h.retireHome)
-	api.Handle(a, h.onHome(post("/properties/{id}/retire/confirm",
-		"confirm the retirement of a home as the second person")),
-		staff.ConfirmEnding(h.Endings, events.RetireHome))
 	api.Handle(a, staff.OnEstate(h.Registry, post("/estates/{id}/retire",
 		"propose to retire an estate with its homes")), h.retireEstate)
-	api.Handle(a, staff.OnEstate(h.Registry, post("/estates/{id}/retire/confirm",
-		"confirm the retirement of an estate as the second person")),
-		staff.ConfirmEnding(h.Endings, events.RetireEstate))
 	api.Handle(a, h.onHome(post("/properties/{id}/renumber",
 		"change a home's address; another building or stairwell needs a second person")), h.renumberHome)
 	api.Handle(a, h.onPlace(model.PlaceBuilding, post("/buildings/{id}/renumber", "change a building's label")),

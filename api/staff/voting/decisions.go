@@ -17,9 +17,6 @@ func (h *handlers) registerDecisions(a *api.API) {
 	const tag = "结果与证据"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,
 		"record that a motion, an assembly or one of its questions was annulled", model.AnnulDecisions)), h.annulMotion)
-	api.Handle(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul/confirm", tag,
-		"confirm an annulment as the second person", model.AnnulDecisions)), staff.ConfirmEnding(h.Endings,
-		voting.KindAnnulled))
 	again := h.onQuestion(staff.PostRoute("/motions/{id}/ask-again", tag,
 		"draft a new vote on a sealed motion, which replaces its decision if that is in force", model.DraftMotions))
 	again.Status = http.StatusCreated

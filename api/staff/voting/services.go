@@ -5,7 +5,6 @@ import (
 	"gongdi/service/doubts"
 	"gongdi/service/registry"
 	"gongdi/service/reporting"
-	"gongdi/service/support/endings"
 	"gongdi/service/voting"
 	"gongdi/service/voting/texting"
 )
@@ -13,7 +12,6 @@ import (
 // Services holds the services that the routes of this package use.
 type Services struct {
 	Doubts    *doubts.Service
-	Endings   *endings.Service
 	Files     *files.Service
 	Registry  *registry.Service
 	Reporting *reporting.Service

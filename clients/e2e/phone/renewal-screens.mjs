@@ -33,7 +33,7 @@ async function recordOutside(estateId) {
     agree: { heads: 9 },
     file_ids: [await made.uploadPicture()],
   })
-  await ask('POST', `/staff/outside-records/${id}/confirm`, undefined, await colleague())
+  await ask('POST', `/staff/endings/${id}/confirm`, undefined, await colleague())
   return 'renewal/record?id=' + id
 }
 

@@ -172,8 +172,8 @@ async function saveNightlyBackups(env, folder) {
 async function saveSignedRecords() {
   const { id } = (await call('street', 'GET', `${staff}/motions?status=closed`)).items.at(-1)
   const path = `${staff}/motions/${id}`
-  await call('street', 'POST', `${path}/annul`, { by: 'court', document: '民初1号', reason: '程序违法' })
-  await call('checker', 'POST', `${path}/annul/confirm`)
+  const ending = await call('street', 'POST', `${path}/annul`, { by: 'court', document: '民初1号', reason: '程序违法' })
+  await call('checker', 'POST', `${staff}/endings/${ending.id}/confirm`)
   save('annulment.json', JSON.stringify((await call('street', 'GET', path)).annulled))
   for (const name of ['evidence.zip', 'service-record.json']) {
     const response = await send('street', 'GET', `${path}/${name}`)

@@ -55,17 +55,6 @@ func (s *Service) hold(ctx context.Context, tx *gorm.DB, caller model.Caller, id
 	return s.Open(ctx, tx, caller, id)
 }
 
-// ConfirmSubject finds the change record (变更登记) of the given kind and subject that awaits a second clerk's approval,
-// then approves and applies it.
-func (s *Service) ConfirmSubject(ctx context.Context, caller model.Caller, kind, subjectID, reason string,
-	dryRun bool) (*View, error) {
-	row, err := FindProposal(s.DB.Read(ctx), kind, subjectID)
-	if err != nil {
-		return nil, err
-	}
-	return s.Confirm(ctx, caller, row.ID, reason, dryRun)
-}
-
 // Confirm records a second clerk's approval (复核) of a change record (变更登记) or of its reversal, and carries it out. The
 // request is validated again.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason string, dryRun bool,
