@@ -236,6 +236,11 @@ func (c Caller) Rights() []Right {
 // May reports whether the role has the permission, regardless of area.
 func (r Role) May(right Right) bool { return slices.Contains(rights[right], r) }
 
+// IsAccount reports whether the caller is logged in to the staff account with the given ID.
+func (c Caller) IsAccount(staffID string) bool {
+	return c.Kind == StaffSession && c.ID == staffID
+}
+
 // Covers reports whether the caller is a member of staff whose area contains the given area.
 func (c Caller) Covers(areaCode string) bool {
 	return c.Kind == StaffSession && IsWithinArea(areaCode, c.AreaCode)

@@ -22,16 +22,13 @@ staff_tasks:
       - {id: post-staff-complaints-id-assign, summary: 派单给主办和协办部门}
       - {id: post-staff-complaints-id-answer, summary: 答复诉求}
   - name: 我的账号
-    description: 登录设备、微信登录和动态口令
+    description: 登录设备和动态口令
     operations:
       - {id: get-staff-session, summary: 查看当前登录的账号}
       - {id: delete-staff-session, summary: 退出登录}
       - {id: get-staff-sessions, summary: 列出本人已登录的设备}
       - {id: delete-staff-sessions-id, summary: 让本人的另一台设备退出}
       - {id: delete-staff-sessions, summary: 在所有设备上退出}
-      - {id: put-staff-session-wechat, summary: 绑定用于登录的微信}
-      - {id: post-staff-session-wechat, summary: 用已绑定的微信登录}
-      - {id: delete-staff-session-wechat, summary: 解除微信绑定}
       - {id: post-staff-totp, summary: 生成动态口令的密钥}
       - {id: post-staff-totp-confirm, summary: 启用动态口令，领取恢复码（只显示一次）}
       - {id: post-staff-totp-drop, summary: 停用本人的动态口令}

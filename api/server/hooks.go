@@ -40,7 +40,6 @@ func (s *Services) setHooks() {
 			Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
 			Outside: s.Outside, Waiting: s.Waiting,
 		}).List(),
-		OtherThan:   identity.CheckDifferentPerson,
 		AfterCommit: s.Voting.Tallies.Clear,
 	}
 	s.Funds.Hooks = funds.Hooks{ListDoubtedActs: s.Doubts.ListDoubtedActs}

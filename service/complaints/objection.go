@@ -84,7 +84,7 @@ func (d *runningStep) answerObjection() error {
 		}
 		return d.saveStep()
 	}
-	if err := identity.CheckDifferentPerson(d.tx, d.caller, first.ActorID, errOwnAnswer); err != nil {
+	if err := identity.CheckDifferentPerson(d.caller, first.ActorID, errOwnAnswer); err != nil {
 		return err
 	}
 	if err := outside.CheckOneOfStreet(d.tx, d.caller, first.ActorID); err != nil {
@@ -100,13 +100,8 @@ func (d *runningStep) isIndependent() (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	for _, maker := range []string{record.ProposedBy, record.ConfirmedBy} {
-		switch err := identity.CheckDifferentPerson(d.tx, d.caller, maker, errOwnAnswer); {
-		case errors.Is(err, errOwnAnswer):
-			return false, nil
-		case err != nil:
-			return false, err
-		}
+	if d.caller.IsAccount(record.ProposedBy) || d.caller.IsAccount(record.ConfirmedBy) {
+		return false, nil
 	}
 	return d.caller.Role == model.RoleStreet, nil
 }

@@ -112,7 +112,7 @@ func (s *Service) prepareDecision(r *endings.Run) error {
 	}
 	r.Locate(d.homeIn(estate), estate.ID, estate.Name+d.Label()+"的"+model.ActWords[d.Latest().Kind])
 	if d.RecordedBy != "" {
-		if err := identity.CheckDifferentPerson(r.Tx, r.Caller, d.RecordedBy, ErrOwnDenial); err != nil {
+		if err := identity.CheckDifferentPerson(r.Caller, d.RecordedBy, ErrOwnDenial); err != nil {
 			return err
 		}
 	}

@@ -147,7 +147,7 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 		if err := s.refuseEnded(tx, p.Purpose); err != nil {
 			return ReminderResult{}, err
 		}
-		if err := identity.CheckDifferentPerson(tx, caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
+		if err := identity.CheckDifferentPerson(caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
 			return ReminderResult{}, err
 		}
 		if read.DueOn < quantity.DateOf(s.Now()) {

@@ -130,7 +130,7 @@ func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string
 			if r.Stage != model.VoucherEntered {
 				return nil, ErrNotEntered.WithExtra("state", string(r.Stage))
 			}
-			if err := identity.CheckDifferentPerson(tx, caller, r.EnteredBy, ErrOwnVoucher); err != nil {
+			if err := identity.CheckDifferentPerson(caller, r.EnteredBy, ErrOwnVoucher); err != nil {
 				return nil, err
 			}
 			add := s.addToBalance

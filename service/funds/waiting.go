@@ -2,7 +2,6 @@ package funds
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
 	"gongdi/internal/files"
@@ -10,7 +9,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
-	"gongdi/service/support/identity"
 )
 
 // WaitingVoucher is a voucher with the details that the second person compares with the paper original.
@@ -89,22 +87,6 @@ func (s *Service) ListUncheckedVouchers(ctx context.Context, caller model.Caller
 		}
 	}
 	return rows, total, nil
-}
-
-// NewMayCheck returns a function that reports whether the caller is a different person from a given staff account, as
-// the second check (复核) of that account's entries requires. The function caches its results.
-func (s *Service) NewMayCheck(ctx context.Context, caller model.Caller) func(enteredBy string) (bool, error) {
-	known := map[string]bool{}
-	return func(enteredBy string) (bool, error) {
-		if _, isKnown := known[enteredBy]; !isKnown {
-			err := identity.CheckDifferentPerson(s.DB.Read(ctx), caller, enteredBy, ErrOwnVoucher)
-			if err != nil && !errors.Is(err, ErrOwnVoucher) {
-				return false, err
-			}
-			known[enteredBy] = err == nil
-		}
-		return known[enteredBy], nil
-	}
 }
 
 // WaitingRaise is a payment into a home's maintenance fund (续筹) that awaits a second person's check (复核).

@@ -65,7 +65,7 @@ func revisionByAnother(tx *gorm.DB, caller model.Caller, planID string) (*model.
 	if err != nil {
 		return nil, err
 	}
-	return row, identity.CheckDifferentPerson(tx, caller, row.ProposedBy, ErrOwnRevision)
+	return row, identity.CheckDifferentPerson(caller, row.ProposedBy, ErrOwnRevision)
 }
 
 const whoEntered = `SELECT DISTINCT entered_by FROM lift_signatures
@@ -78,11 +78,11 @@ func refuseOwnPapers(tx *gorm.DB, caller model.Caller, p *Plan) error {
 	if err := tx.Raw(whoEntered, p.Plan.ID, p.lineage()).Scan(&staff).Error; err != nil {
 		return fmt.Errorf("find what is to be compared on lift plan %s: %w", p.Plan.ID, err)
 	}
-	refusal := error(ErrNothingSigned)
-	for _, id := range staff { // There are only a few staff ids.
-		if refusal = identity.CheckDifferentPerson(tx, caller, id, ErrOwnSignature); refusal == nil {
-			return nil
-		}
+	if len(staff) == 0 {
+		return ErrNothingSigned
 	}
-	return refusal
+	if len(staff) == 1 && caller.IsAccount(staff[0]) {
+		return ErrOwnSignature
+	}
+	return nil
 }

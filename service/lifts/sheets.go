@@ -15,7 +15,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
 )
 
@@ -77,11 +76,8 @@ func (s *Service) ListWaitingSheets(ctx context.Context, caller model.Caller, pl
 	for _, id := range ids {
 		first := &bySheet[id][0].LiftSignature
 		p := byID[first.PlanID]
-		err := identity.CheckDifferentPerson(db, caller, first.EnteredBy, ErrOwnSignature)
-		if _, refused := errors.AsType[*fault.Error](err); err != nil && !refused {
-			return nil, err
-		}
-		sheets = append(sheets, Sheet{ID: id, Lines: bySheet[id], Scans: scans[id], MayCheck: err == nil,
+		sheets = append(sheets, Sheet{ID: id, Lines: bySheet[id], Scans: scans[id],
+			MayCheck: !caller.IsAccount(first.EnteredBy),
 			Outdated: p.Plan.Stage != model.LiftOpen || !p.counts(first)})
 	}
 	return sheets, nil

@@ -90,7 +90,7 @@ func checkSecondPerson(tx *gorm.DB, caller model.Caller, p *model.LiftPlan) erro
 	case first == nil:
 		return ErrSecondPersonNeeded
 	default:
-		return identity.CheckDifferentPerson(tx, caller, first.RequestedBy, ErrSecondPersonNeeded)
+		return identity.CheckDifferentPerson(caller, first.RequestedBy, ErrSecondPersonNeeded)
 	}
 }
 

@@ -71,13 +71,13 @@ func (s *Service) refuseReview(tx *gorm.DB, caller model.Caller, n *model.Notice
 		if err := refuseUnlessDraft(n); err != nil {
 			return err
 		}
-		return identity.CheckDifferentPerson(tx, caller, n.CreatedBy, ErrOwnReview)
+		return identity.CheckDifferentPerson(caller, n.CreatedBy, ErrOwnReview)
 	}
 	r, err := findRevision(tx, n.ID)
 	if err != nil {
 		return err
 	}
-	if err := identity.CheckDifferentPerson(tx, caller, r.ProposedBy, ErrOwnReview); err != nil {
+	if err := identity.CheckDifferentPerson(caller, r.ProposedBy, ErrOwnReview); err != nil {
 		return err
 	}
 	return s.checkRevisable(n)

@@ -106,7 +106,7 @@ GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
 COUNT(*) AS count, 0 AS overdue
 FROM roll_corrections x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
 WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND x.status = 'proposed'
-AND x.proposed_by NOT IN @own
+AND x.proposed_by <> @staff
 GROUP BY m.id, m.title, e.id, e.name
 ORDER BY e.name, m.id`
 	evidenceRequests = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
@@ -141,23 +141,23 @@ WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	grantsPending = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM grants x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' AND x.entered_by NOT IN @own
+WHERE x.area_code BETWEEN @area AND x.source = 'paper' AND x.status = 'pending' AND x.entered_by <> @staff
 GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	vouchersEntered = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
-FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND stage = 'entered' AND entered_by NOT IN @own
+FROM (SELECT estate_id FROM vouchers WHERE area_code BETWEEN @area AND stage = 'entered' AND entered_by <> @staff
 UNION ALL SELECT estate_id FROM fund_raises WHERE area_code BETWEEN @area AND stage = 'entered'
-AND entered_by NOT IN @own) x
+AND entered_by <> @staff) x
 JOIN estates e ON e.id = x.estate_id GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	accountsNamed = `SELECT e.id AS estate_id, e.name AS estate, '' AS building, COUNT(*) AS count, 0 AS overdue
 FROM pay_account_changes x JOIN estates e ON e.id = x.estate_id
-WHERE x.area_code BETWEEN @area AND x.entered_by NOT IN @own GROUP BY e.id, e.name ORDER BY e.name, e.id`
+WHERE x.area_code BETWEEN @area AND x.entered_by <> @staff GROUP BY e.id, e.name ORDER BY e.name, e.id`
 	inStairwell = `SELECT u.id AS unit_id, CONCAT(b.label, u.label) AS title, e.id AS estate_id, e.name AS estate,
 b.label AS building, COUNT(*) AS count `
 	byStairwell = ` GROUP BY u.id, u.label, e.id, e.name, b.label, b.sort_key ORDER BY e.name, e.id, b.sort_key, u.label`
 	liftSheets  = inStairwell + `FROM lift_signatures x CROSS JOIN properties p ON p.id = x.property_id
 JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id JOIN estates e ON e.id = p.estate_id
 WHERE e.area_code BETWEEN @area AND x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''
-AND x.entered_by NOT IN @own` + byStairwell
+AND x.entered_by <> @staff` + byStairwell
 	liftsAsked = inStairwell + `
 FROM lift_campaigns x JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = x.estate_id
@@ -166,20 +166,20 @@ WHERE l.unit_id = x.unit_id AND l.stage = 'open')` + byStairwell
 	liftsRevised = inStairwell + `
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
-WHERE x.area_code BETWEEN @area AND l.stage = 'open' AND x.proposed_by NOT IN @own` + byStairwell
+WHERE x.area_code BETWEEN @area AND l.stage = 'open' AND x.proposed_by <> @staff` + byStairwell
 	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate, 1 AS count
 FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
 	withdrawalWaits = `l.stage = 'open'
 AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version
-AND w.requested_by NOT IN @own)`
+AND w.requested_by <> @staff)`
 	proposedSettlement = "SELECT 1 FROM lift_settlements s WHERE s.plan_id = l.id AND s.stage = 'proposed'"
-	settlementWaits    = "EXISTS (" + proposedSettlement + " AND s.computed_by NOT IN @own)"
+	settlementWaits    = "EXISTS (" + proposedSettlement + " AND s.computed_by <> @staff)"
 	settlementNeeded   = "NOT EXISTS (" + proposedSettlement + `) AND EXISTS (SELECT 1 FROM ledgers g
 WHERE g.purpose_type = 'lift' AND g.purpose_id = l.id AND g.needs_settlement = 1)`
 	revisionsWaiting = `SELECT n.id AS notice_id, n.title, n.audience_label AS estate, 1 AS count
 FROM notice_revisions x JOIN notices n ON n.id = x.notice_id
 WHERE n.area_code BETWEEN @area AND n.stage = 'published' AND (n.ends_on = '' OR n.ends_on >= @today)
-AND x.proposed_by NOT IN @own ORDER BY n.audience_label, n.id`
+AND x.proposed_by <> @staff ORDER BY n.audience_label, n.id`
 	// draftsUnderReview selects the draft notices of the kinds that need a second person's review; %s is a further
 	// condition. The test ends_provisional = 0 holds for every draft. It is there so that the database uses the index
 	// on (ends_provisional, stage).
@@ -211,7 +211,7 @@ var workKinds = []workKind{
 	{"wrong_tries", "有人反复试填他人信息绑定房屋，请电话核实", "/wrong-tries", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "("+binding.GuessedHomes+")", "1 = 1")},
 	{"representations", "代表、监护等身份待审核", "/representations?status=pending", model.DecideBindings, homes +
-		fmt.Sprintf(atHome, "representations", "x.status = 'pending' AND x.entered_by NOT IN @own")},
+		fmt.Sprintf(atHome, "representations", "x.status = 'pending' AND x.entered_by <> @staff")},
 	{"grants", "纸质委托书待审核", "/grants?status=pending", model.CheckPaper, grantsPending},
 	{"disputes", "共有人争议待处理", "/motions/{id}/disputes", model.CheckPaper, disputesOpen},
 	{"paper_readings", "纸质票复核不一致，待更正", "/motions/{id}/readings", model.EnterPaper, readingsOpen},
@@ -221,7 +221,7 @@ var workKinds = []workKind{
 	{"objections", "公示异议待处理", "/objections", model.WriteNotices, objectionsOpen},
 	{"suggestions", "居民建议待答复", "/notices", model.WriteNotices, suggestionsOpen},
 	{"notices_unreviewed", "公告待审核", "/notices", model.WriteNotices,
-		fmt.Sprintf(draftsUnderReview, "n.reviewed_by = '' AND n.created_by NOT IN @own")},
+		fmt.Sprintf(draftsUnderReview, "n.reviewed_by = '' AND n.created_by <> @staff")},
 	{"notices_reviewed", "公告已审核，待发布", "/notices", model.WriteNotices,
 		fmt.Sprintf(draftsUnderReview, "n.reviewed_by <> ''")},
 	{"revisions", "公告修改待审核", "/notices", model.WriteNotices, revisionsWaiting},
@@ -283,10 +283,7 @@ type Today struct {
 
 // Todo returns the tasks and deadlines shown on a staff member's home page (今日待办).
 func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error) {
-	r, err := s.newReader(ctx, caller)
-	if err != nil {
-		return nil, err
-	}
+	r := newReader(caller)
 	if err := s.splitDoubts(ctx, r); err != nil {
 		return nil, err
 	}

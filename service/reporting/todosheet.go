@@ -97,10 +97,6 @@ func (s *Service) addDoorTasks(ctx context.Context, caller model.Caller, at *Est
 	if err := s.DB.Read(ctx).Raw(motionsToWalk, at.ID, now, now).Scan(&motions).Error; err != nil {
 		return fmt.Errorf("find the motions of estate %s: %w", at.ID, err)
 	}
-	r, err := s.newReader(ctx, caller)
-	if err != nil {
-		return err
-	}
 	for i := range motions {
 		m := &motions[i]
 		for _, kind := range []doorKind{
@@ -111,7 +107,7 @@ func (s *Service) addDoorTasks(ctx context.Context, caller model.Caller, at *Est
 			if !kind.asked {
 				continue
 			}
-			if err := s.doorsOf(ctx, r, m, kind, list); err != nil {
+			if err := s.doorsOf(ctx, caller, m, kind, list); err != nil {
 				return err
 			}
 		}
@@ -127,14 +123,15 @@ type doorKind struct {
 	asked     bool
 }
 
-func (s *Service) doorsOf(ctx context.Context, r *reader, m *model.Motion, kind doorKind, list *worklist) error {
+func (s *Service) doorsOf(ctx context.Context, caller model.Caller, m *model.Motion, kind doorKind,
+	list *worklist) error {
 	counted, err := store.ReadNames(s.DB.Read(ctx),
 		"SELECT v.id, v.id FROM roll_voters v WHERE v.motion_id = @motion AND "+kind.condition,
-		map[string]any{"motion": m.ID, "own": r.own})
+		map[string]any{"motion": m.ID, "staff": caller.ID})
 	if err != nil {
 		return fmt.Errorf("find the voters that wait in motion %s: %w", m.ID, err)
 	}
-	all, _, err := s.Voting.Doors.ListFor(ctx, r.Caller, m, doors.Query{MotionID: m.ID, Participation: kind.of,
+	all, _, err := s.Voting.Doors.ListFor(ctx, caller, m, doors.Query{MotionID: m.ID, Participation: kind.of,
 		Building: list.only, Limit: store.AllRows})
 	if err != nil {
 		return err

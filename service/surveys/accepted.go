@@ -122,7 +122,7 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err != nil || row.Channel == model.SurveyByPhone {
 		return nil, err
 	}
-	if err := authorizeTakeBack(tx, caller, row, isLate); err != nil {
+	if err := authorizeTakeBack(caller, row, isLate); err != nil {
 		return nil, err
 	}
 	restored, err := s.restoreReplaced(tx, v, row)
@@ -140,7 +140,7 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return restored, s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
 }
 
-func authorizeTakeBack(tx *gorm.DB, caller model.Caller, row *model.SurveyResponse, isLate bool) error {
+func authorizeTakeBack(caller model.Caller, row *model.SurveyResponse, isLate bool) error {
 	switch {
 	case isLate && !row.Late:
 		return ErrNotOpen.WithDetail("截止后只能撤回补录的问卷")
@@ -149,5 +149,5 @@ func authorizeTakeBack(tx *gorm.DB, caller model.Caller, row *model.SurveyRespon
 	case !caller.May(model.DecideBindings):
 		return fault.ErrForbidden.WithDetail("这户的手机作答已经社区核对，须由社区或街道撤回")
 	}
-	return identity.CheckDifferentPerson(tx, caller, row.EnteredBy, ErrOwnAcceptance)
+	return identity.CheckDifferentPerson(caller, row.EnteredBy, ErrOwnAcceptance)
 }

@@ -138,7 +138,7 @@ func (s *Service) checkRobot(ctx context.Context) (Check, error) {
 }
 
 // checkDangerAlerts warns if no group chat robot works. Staff who are away from the console may then miss a new danger
-// report (险情), because the only other alert is a push to those who have linked WeChat and allow it.
+// report (险情), because the only other alert is in the console.
 func (s *Service) checkDangerAlerts(ctx context.Context) (Check, error) {
 	group, err := s.checkRobot(ctx)
 	if group.Level == model.CheckOK {

@@ -284,8 +284,8 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/doorcode", "meetings motions notices surveys", "a code says what the thing is called that it leads to"},
 	{"service/funds", "former_labels lift_plans lift_shares owners project_dates projects staff",
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors; finished works await their expenses"},
-	{"service/support/messages", "bindings complaints lift_plans motions notices staff staff_wechat surveys wechat_accounts",
-		"a message finds the accounts of a desk and their phones, and belongs to the street of what it is about"},
+	{"service/support/messages", "bindings complaints lift_plans motions notices staff surveys wechat_accounts",
+		"a message finds the accounts of a desk and residents' phones, and belongs to the street of what it is about"},
 	{"service/registry", "endings motions residents roll_properties waiting_answers",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +
 			"a binding says whether it has waiting answers"},

@@ -2,7 +2,6 @@ package journey
 
 import (
 	"context"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -40,8 +39,6 @@ func TestTheOfficeIsToldOnceOfWhatIsDueAndLate(t *testing.T) {
 			s.desk(model.RoleDepartment, "water"), s.desk(model.RoleDepartment, "market_regulation")
 		phone := h.Resident("plumber")
 		h.Wechat.Grant("plumber", "tmpl-news", 1)
-		h.Put(water.enter(), "/api/v1/staff/session/wechat", map[string]any{"code": h.Wechat.LoginCode("plumber"),
-			"password": apitest.Password}).Want(204)
 		h.Post(phone, "/api/v1/me/subscriptions", map[string]any{"results": map[string]any{"*": "accept"},
 			"tap": "t"}).Want(200)
 
@@ -52,8 +49,7 @@ func TestTheOfficeIsToldOnceOfWhatIsDueAndLate(t *testing.T) {
 		water.has(1, "case_assigned", 1)
 		lift.has(0, "case_assigned", 0)
 		apitest.Check(t, h.Messages.Push(t.Context()))
-		hints := h.Wechat.Messages("plumber")
-		if len(hints) != 1 || strings.Contains(hints[0].Data["thing1"].Value, filed.Text("number")) {
+		if hints := h.Wechat.Messages("plumber"); len(hints) != 0 {
 			t.Errorf("hints: %+v", hints)
 		}
 

@@ -68,7 +68,7 @@ func TestNobodyIsFoundInTheLog(t *testing.T) {
 	}
 }
 
-// dayOfPapers is what else a day brings: a second factor, a linked WeChat,
+// dayOfPapers is what else a day brings: a second factor,
 // mandates, visits, objections, and somebody who reads their data and leaves.
 // It gives what nobody may find.
 func (s *street) dayOfPapers(motion, voter, home string) (secrets []string) {
@@ -85,9 +85,6 @@ func (s *street) dayOfPapers(motion, voter, home string) (secrets []string) {
 	s.Get(s.clerk, "/api/v1/staff/search?kind=person&q=19900000009").Want(http.StatusOK)
 	s.Post(owner, "/api/v1/me/corrections", map[string]any{"property_id": home, "words": "秘密的话"}).Want(http.StatusCreated)
 	s.Get(owner, "/api/v1/me/data").Want(http.StatusOK)
-	link := s.Wechat.LoginCode("clerks-openid")
-	s.Put(s.clerk, "/api/v1/staff/session/wechat", map[string]any{"code": link,
-		"password": apitest.Password}).Want(http.StatusNoContent)
 	secret := s.Post(s.clerk, "/api/v1/staff/totp",
 		map[string]any{"password": apitest.Password}).Want(http.StatusOK).Text("secret")
 	code, err := totp.GenerateCode(secret, s.Now())
@@ -101,7 +98,7 @@ func (s *street) dayOfPapers(motion, voter, home string) (secrets []string) {
 		s.Messages.Push, s.Privacy.Erase, s.Files.RemoveUnused} {
 		apitest.Check(s.T, work(context.Background()))
 	}
-	return []string{owner, link, secret, recovery, "another-openid", "clerks-openid", "19900000009", "19900000031"}
+	return []string{owner, secret, recovery, "another-openid", "19900000009", "19900000031"}
 }
 
 // FuzzBind sends anything as a request to be bound to a home.

@@ -80,7 +80,7 @@ func TestAGuardianVotesInAChildsPlace(t *testing.T) {
 	})
 }
 
-// TestWhoServesTheOfficeIsNobodysAgent bars by phone, and by a linked WeChat.
+// TestWhoServesTheOfficeIsNobodysAgent bars by phone.
 func TestWhoServesTheOfficeIsNobodysAgent(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
@@ -116,11 +116,6 @@ func TestWhoServesTheOfficeIsNobodysAgent(t *testing.T) {
 		if n := s.Get(s.clerk, "/api/v1/staff/barred-agents").Want(200).Number("total"); n != 0 {
 			t.Errorf("%v are barred", n)
 		}
-
-		member := s.verifiedPhone("member", "19900000022", elsewhere)
-		s.Put(s.clerk, "/api/v1/staff/session/wechat", map[string]any{"code": h.Wechat.LoginCode("member"),
-			"password": apitest.Password}).Want(204)
-		s.Post(member, "/api/v1/grants/"+offer()+"/accept", nil).Code(403, "agent_barred")
 	})
 }
 

@@ -30,11 +30,6 @@ func TestNobodyIsToldToCheckHerOwnPaper(t *testing.T) {
 				t.Errorf("the sheet lists the check: want %t", isListed)
 			}
 		}
-
-		// Two accounts of one WeChat are one person.
-		s.exec(`INSERT INTO staff_wechat (app_id, open_id, staff_id, linked_at)
-SELECT 'wx', 'same', id, ? FROM staff WHERE role = 'street'`, s.Now())
-		s.wantLeftToOthers(colleague, "papers")
 	})
 }
 

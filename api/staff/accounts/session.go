@@ -31,7 +31,6 @@ type memberBody struct {
 	PasswordExpired bool `json:"password_expired,omitempty" doc:"true if the password has reached its maximum age"`
 	MustEnrol       bool `json:"must_enrol_totp,omitempty" doc:"true if a second factor must be set up before the account can do anything else"`
 
-	WechatAt   *time.Time    `json:"wechat_linked_at" nullable:"true" doc:"when a WeChat account was linked to this account for logging in; null if none is linked"`
 	Department string        `json:"department,omitempty" doc:"for an account that acts for a department: the department's code"`
 	Rights     []model.Right `json:"rights" doc:"the rights of the account's role; a menu should show only what they allow. New rights may be added"`
 
@@ -46,14 +45,6 @@ func (h *handlers) registerSessions(a *api.API) {
 	enter := staff.PostRoute("/session", tag, "log in", "")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)
-	wechat := staff.PostRoute("/session/wechat", tag, "log in with the linked WeChat", "")
-	wechat.Audience = api.Anyone
-	api.Handle(a, wechat, h.enterByWechat)
-	link := staff.NewRoute(http.MethodPut, "/session/wechat", tag, "link one's WeChat to log in with it",
-		model.ReadOwnAccount)
-	link.Status = http.StatusNoContent
-	api.Handle(a, link, h.linkWechat)
-	api.Handle(a, staff.DeleteRoute("/session/wechat", tag, "unlink one's WeChat", model.ReadOwnAccount), h.unlinkWechat)
 	api.Handle(a, beforePasswordChange(staff.GetRoute("/session", tag, "the caller's account",
 		model.ReadOwnAccount)), h.showMe)
 	api.Handle(a, beforePasswordChange(staff.DeleteRoute("/session", tag, "log out", model.ReadOwnAccount)), desk.LogOut)
@@ -94,36 +85,6 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 		Staff: h.newMemberBody(account)}), nil
 }
 
-func (h *handlers) enterByWechat(ctx context.Context, in *struct {
-	Device string `header:"User-Agent" hidden:"true"`
-	Body   struct {
-		Code    string `json:"code" minLength:"1" maxLength:"200" doc:"the code that wx.login returns"`
-		StaffID string `json:"staff_id,omitempty" maxLength:"64" doc:"the id of the staff account to log in to, if several are linked to the WeChat account"`
-		TOTP    string `json:"totp,omitempty" maxLength:"40"`
-	}
-}) (*api.Body[enteredBody], error) {
-	pass, account, err := h.Identity.LogInStaffByWechat(ctx, in.Body.Code, in.Body.StaffID, in.Body.TOTP, in.Device)
-	if err != nil {
-		return nil, err
-	}
-	api.NoteAccount(ctx, account.ID)
-	return api.Answer(enteredBody{Token: pass.Token, ExpiresAt: pass.Session.ExpiresAt,
-		Staff: h.newMemberBody(account)}), nil
-}
-
-func (h *handlers) linkWechat(ctx context.Context, in *struct {
-	Body struct {
-		Code     string `json:"code" minLength:"1" maxLength:"200" doc:"the code that wx.login returns"`
-		Password string `json:"password" minLength:"1" doc:"the account's password, so that somebody else using a logged-in device cannot link their WeChat"`
-	}
-}) (*api.Nothing, error) {
-	return nil, h.Identity.LinkWechat(ctx, api.Caller(ctx), in.Body.Password, in.Body.Code)
-}
-
-func (h *handlers) unlinkWechat(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
-	return nil, h.Identity.UnlinkWechat(ctx, api.Caller(ctx))
-}
-
 func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[memberBody], error) {
 	account, err := h.Identity.Account(ctx, api.Caller(ctx).ID)
 	if err != nil {
@@ -144,7 +105,7 @@ func (h *handlers) changePassword(ctx context.Context, in *struct {
 
 func (h *handlers) newMemberBody(a identity.Account) memberBody {
 	return memberBody{ID: a.ID, Username: a.Username, Name: a.Name, Role: a.Role, Area: a.AreaCode,
-		MustChange: a.MustChange, TOTP: a.TOTP, WechatAt: a.WechatLinkedAt, Department: a.Department,
+		MustChange: a.MustChange, TOTP: a.TOTP, Department: a.Department,
 		PasswordExpired: a.PasswordExpired, MustEnrol: a.MustEnrol, IdleSeconds: int(h.Identity.IdleLimit().Seconds()),
 		Rights: model.Caller{Role: a.Role, AmongStreets: a.AmongStreets}.Rights(), Rehearsal: h.Identity.IsRehearsal}
 }

@@ -21,7 +21,6 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 	if err != nil {
 		return err
 	}
-	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
 	for i := range vouchers {
 		v := &vouchers[i]
 		b := &bodies[i]
@@ -35,9 +34,7 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 		if v.Stage != model.VoucherEntered {
 			continue
 		}
-		if b.MayCheck, err = mayCheck(v.EnteredBy); err != nil {
-			return err
-		}
+		b.MayCheck = !api.Caller(ctx).IsAccount(v.EnteredBy)
 	}
 	err = h.addTwins(ctx, bodies, vouchers)
 	for i := range bodies {

@@ -84,11 +84,8 @@ func (h *handlers) listWaitingAccounts(ctx context.Context,
 		return nil, err
 	}
 	list := api.AllOf(rows, waitingAccountOf)
-	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
 	for i := range rows {
-		if list.Items[i].MayCheck, err = mayCheck(rows[i].EnteredBy); err != nil {
-			return nil, err
-		}
+		list.Items[i].MayCheck = !api.Caller(ctx).IsAccount(rows[i].EnteredBy)
 	}
 	return api.Answer(list), nil
 }

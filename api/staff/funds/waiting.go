@@ -60,11 +60,8 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 	body.Raises = api.ListOf(raises, total, func(r funds.WaitingRaise) waitingRaiseBody {
 		return waitingRaiseBody{RaiseBody: RaiseOf(r.FundRaise), Estate: r.Estate, Label: r.Label}
 	})
-	mayCheck := h.Funds.NewMayCheck(ctx, api.Caller(ctx))
 	for i := range raises {
-		if body.Raises.Items[i].MayCheck, err = mayCheck(raises[i].EnteredBy); err != nil {
-			return nil, err
-		}
+		body.Raises.Items[i].MayCheck = !api.Caller(ctx).IsAccount(raises[i].EnteredBy)
 	}
 	return api.Answer(body), nil
 }

@@ -143,7 +143,7 @@ func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of
 		if err != nil {
 			return nil, err
 		}
-		if err := identity.CheckDifferentPerson(tx, caller, of.ComputedBy, ErrOwnSettlement); err != nil {
+		if err := identity.CheckDifferentPerson(caller, of.ComputedBy, ErrOwnSettlement); err != nil {
 			return nil, err
 		}
 		if err := s.replaceSettlement(tx, a, of, caller.ID); err != nil {

@@ -163,7 +163,7 @@ func (s *Service) DecideRepresentation(ctx context.Context, caller model.Caller,
 		if r.Status != model.RepresentationPending {
 			return "", ErrRepresentationDecided
 		}
-		if err := identity.CheckDifferentPerson(tx, caller, r.EnteredBy, ErrOwnRepresentation); err != nil {
+		if err := identity.CheckDifferentPerson(caller, r.EnteredBy, ErrOwnRepresentation); err != nil {
 			return "", err
 		}
 		now := s.Now()

@@ -63,8 +63,8 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, id, reason s
 		if r.RequestedBy == "" {
 			return nil, ErrNotWaiting
 		}
-		if err := s.OtherThan(r.Tx, caller, r.RequestedBy, ErrOwnEnding); err != nil {
-			return nil, err
+		if caller.IsAccount(r.RequestedBy) {
+			return nil, ErrOwnEnding
 		}
 		prepare, run := r.event.PrepareRevert, r.revert
 		if r.Status == model.EndingProposed {

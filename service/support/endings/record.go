@@ -40,9 +40,6 @@ type Service struct {
 // Hooks holds the calls to services that this package cannot import.
 type Hooks struct {
 	Events []Event
-	// OtherThan enforces that two different people act. It returns the error refusal if the caller is the same person as
-	// the holder of the account staffID.
-	OtherThan func(tx *gorm.DB, caller model.Caller, staffID string, refusal *fault.Error) error
 	// AfterCommit clears caches after Transact commits. If they were cleared inside the transaction, a reader could refill
 	// them with old data.
 	AfterCommit func()

@@ -16,21 +16,20 @@ import (
 
 // Account is a staff account as shown to an administrator.
 type Account struct {
-	ID             string     `json:"id"`
-	Username       string     `json:"username"`
-	Name           string     `json:"name"` // decrypted
-	Role           model.Role `json:"role" enum:"@role"`
-	AreaCode       string     `json:"area"`
-	Department     string     `json:"department,omitempty" doc:"for a department's account: the code of the department whose cases the account sees"`
-	MustChange     bool       `json:"must_change_password"`
-	TOTP           bool       `json:"totp"` // the account has a second factor (动态口令)
-	LockedUntil    *time.Time `json:"locked_until" nullable:"true" doc:"the time until which the account is locked because of wrong passwords"`
-	Unconfirmed    bool       `json:"awaits_confirmation" doc:"true if the account cannot be used until another administrator confirms it"`
-	WechatLinkedAt *time.Time `json:"wechat_linked_at" nullable:"true" doc:"the time when a WeChat account was linked to this account for logging in"`
-	DisabledAt     *time.Time `json:"disabled_at" nullable:"true"`
-	PasswordAt     time.Time  `json:"password_at"`
-	CreatedAt      time.Time  `json:"created_at"`
-	AmongStreets   bool       `json:"-"` // the account belongs to one of several streets that share the installation
+	ID           string     `json:"id"`
+	Username     string     `json:"username"`
+	Name         string     `json:"name"` // decrypted
+	Role         model.Role `json:"role" enum:"@role"`
+	AreaCode     string     `json:"area"`
+	Department   string     `json:"department,omitempty" doc:"for a department's account: the code of the department whose cases the account sees"`
+	MustChange   bool       `json:"must_change_password"`
+	TOTP         bool       `json:"totp"` // the account has a second factor (动态口令)
+	LockedUntil  *time.Time `json:"locked_until" nullable:"true" doc:"the time until which the account is locked because of wrong passwords"`
+	Unconfirmed  bool       `json:"awaits_confirmation" doc:"true if the account cannot be used until another administrator confirms it"`
+	DisabledAt   *time.Time `json:"disabled_at" nullable:"true"`
+	PasswordAt   time.Time  `json:"password_at"`
+	CreatedAt    time.Time  `json:"created_at"`
+	AmongStreets bool       `json:"-"` // the account belongs to one of several streets that share the installation
 
 	DepartmentRetired bool `json:"department_retired,omitempty" doc:"true if the account's department is retired, so that the account cannot log in"`
 	PasswordExpired   bool `json:"password_expired,omitempty" doc:"true if the password has expired and must be changed at the next login"`
@@ -127,10 +126,6 @@ func (s *Service) newAccountViews(ctx context.Context, rows []model.Staff) ([]Ac
 	if err != nil {
 		return nil, err
 	}
-	linked, err := s.linkedSince(ctx, rows)
-	if err != nil {
-		return nil, err
-	}
 	directory, err := county.ReadDirectory(s.DB.Read(ctx))
 	if err != nil {
 		return nil, err
@@ -151,9 +146,6 @@ func (s *Service) newAccountViews(ctx context.Context, rows []model.Staff) ([]Ac
 		account.AmongStreets = directory.ScopeOf(model.Caller{AreaCode: a.AreaCode}) != ""
 		account.MustEnrol = s.RequireTOTP && !account.TOTP
 		account.Unconfirmed = s.SecondAdmin && a.UnconfirmedBy != ""
-		if at, ok := linked[a.ID]; ok {
-			account.WechatLinkedAt = &at
-		}
 		if until, locked := locks[subjects[i]]; locked {
 			account.LockedUntil = &until
 		}

@@ -17,8 +17,8 @@ var (
 	ErrPasswordUnchanged = fault.New(fault.Invalid, "password_unchanged", "新密码不能与原密码相同")
 )
 
-// ChangePassword changes the caller's own password, ends their other sessions and unlinks their WeChat login. It
-// requires the old password; a wrong one counts as a failed login.
+// ChangePassword changes the caller's own password and ends their other sessions. It requires the old password; a wrong
+// one counts as a failed login.
 func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, password string) error {
 	account, err := s.readAccount(ctx, caller.ID)
 	if err != nil {

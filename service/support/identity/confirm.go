@@ -40,9 +40,18 @@ func (s *Service) ConfirmStaff(ctx context.Context, by model.Caller, id string) 
 		if account.UnconfirmedBy == "" {
 			return ErrNothingToConfirm
 		}
-		if err := CheckDifferentPerson(tx, by, account.UnconfirmedBy, ErrOtherAdminNeeded); err != nil {
+		if err := CheckDifferentPerson(by, account.UnconfirmedBy, ErrOtherAdminNeeded); err != nil {
 			return err
 		}
 		return tx.Exec("UPDATE staff SET unconfirmed_by = '' WHERE id = ?", id).Error
 	})
+}
+
+// CheckDifferentPerson enforces a two-person check: it returns refusal if the caller uses the staff account staffID.
+// It cannot recognize one person behind two accounts.
+func CheckDifferentPerson(caller model.Caller, staffID string, refusal *fault.Error) error {
+	if caller.IsAccount(staffID) {
+		return refusal
+	}
+	return nil
 }

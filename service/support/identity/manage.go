@@ -60,8 +60,7 @@ func (s *Service) ResetPassword(ctx context.Context, by model.Caller, id, passwo
 	})
 }
 
-// setPassword stores a new password hash and ends the account's sessions, except the one whose ID is passed as keep. It
-// also unlinks WeChat login, because somebody who knew the old password may have linked their own WeChat.
+// setPassword stores a new password hash and ends the account's sessions, except the one whose ID is passed as keep.
 func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mustChange bool, keep string) error {
 	former := append([]string{account.PasswordHash}, account.FormerPasswords...)
 	account.FormerPasswords = former[:min(len(former), formerPasswords)]
@@ -70,9 +69,6 @@ func (s *Service) setPassword(tx *gorm.DB, account model.Staff, hash string, mus
 	account.PasswordAt = s.Now()
 	err := tx.Select("former_passwords", "password_hash", "must_change", "password_at").Updates(&account).Error
 	if err != nil {
-		return err
-	}
-	if err := unlinkWechat(tx, account.ID, s.Now()); err != nil {
 		return err
 	}
 	return endSessions(tx, model.StaffSession, account.ID, keep)

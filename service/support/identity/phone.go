@@ -128,15 +128,3 @@ func OpenIDOf(db *gorm.DB, residentID, appID string) (string, error) {
 	}
 	return openID, nil
 }
-
-const accountsOfResident = `SELECT COUNT(*) > 0 FROM staff_wechat l JOIN wechat_accounts w ON w.app_id = l.app_id
-AND w.open_id = l.open_id
-JOIN staff a ON a.id = l.staff_id AND a.disabled_at IS NULL WHERE w.resident_id = ?`
-
-// IsStaff reports whether a resident's WeChat is, or once was, linked to a staff account that is not disabled.
-func IsStaff(db *gorm.DB, residentID string) (is bool, err error) {
-	if err := db.Raw(accountsOfResident, residentID).Scan(&is).Error; err != nil {
-		return false, fmt.Errorf("find the office's accounts of a resident: %w", err)
-	}
-	return is, nil
-}

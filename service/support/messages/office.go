@@ -10,12 +10,8 @@ import (
 	"gongdi/model"
 )
 
-// activeAccounts is the start of a query for the staff accounts that are not disabled. Each row also has the ID of the
-// resident account that uses the same WeChat account, or "". Append a condition to it.
-const activeAccounts = `SELECT a.id AS staff_id, COALESCE((SELECT MIN(w.resident_id) FROM staff_wechat l
-JOIN wechat_accounts w ON w.app_id = l.app_id AND w.open_id = l.open_id
-WHERE l.staff_id = a.id AND l.unlinked_at IS NULL), '') AS resident_id
-FROM staff a WHERE a.disabled_at IS NULL AND `
+// activeAccounts is the start of a query for the staff accounts that are not disabled. Append a condition to it.
+const activeAccounts = "SELECT a.id FROM staff a WHERE a.disabled_at IS NULL AND "
 
 // deskAccounts selects the active staff accounts that cover @area and belong to one of @departments. Street and
 // community accounts are included if @departments contains the code @street or @community respectively.
@@ -29,8 +25,7 @@ const communityAccounts = activeAccounts + `a.role = 'community' AND a.area_code
 
 // NotifyDesks sends a notification to the active staff accounts that belong to one of the given departments and cover
 // the area. Use model.StreetDepartment as the street office's code, and model.CommunityHandler(area) as the
-// community's. Call it inside the transaction of the change that it reports. Staff who have linked WeChat and allow it
-// also get a push, so the push text must not name a resident.
+// community's. Call it inside the transaction of the change that it reports.
 func NotifyDesks(tx *gorm.DB, departments []string, area string, notification Notification, at time.Time) error {
 	if len(departments) == 0 {
 		return nil
@@ -98,7 +93,7 @@ func NotifyAdministrators(tx *gorm.DB, notification Notification, at time.Time) 
 }
 
 func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification Notification, at time.Time) error {
-	var whom []struct{ StaffID, ResidentID string }
+	var whom []string
 	if err := tx.Raw(query, args).Scan(&whom).Error; err != nil {
 		return fmt.Errorf("find whom to tell of %s %s: %w", notification.AboutType, notification.AboutID, err)
 	}
@@ -107,8 +102,9 @@ func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification
 	}
 	message := notification.newMessage(at.UTC())
 	all := make([]model.InboxMessage, 0, len(whom))
-	for _, w := range whom {
-		message.ID, message.StaffID, message.ResidentID = store.NewID(), w.StaffID, w.ResidentID
+	for _, staffID := range whom {
+		message.ID = store.NewID()
+		message.StaffID = staffID
 		all = append(all, message)
 	}
 	if err := tx.CreateInBatches(all, 500).Error; err != nil {

@@ -7,9 +7,9 @@ import (
 )
 
 // addSubject appends a message's kind, and the ID of the object that it is about, to the URL of the inbox page, so that
-// the mini-program can forward to that object's own page. Other pages, and messages to staff, are left unchanged.
+// the mini-program can forward to that object's own page. Other pages are left unchanged.
 func addSubject(page string, m *model.InboxMessage) string {
-	if page != pageOfInbox || m.StaffID != "" {
+	if page != pageOfInbox {
 		return page
 	}
 	return page + "?" + url.Values{"about": {m.AboutID}, "kind": {m.Kind}}.Encode()

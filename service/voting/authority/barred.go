@@ -20,8 +20,7 @@ import (
 )
 
 // barredIn is the SQL query that checks whether a phone number is on the list of people who may not vote for an owner
-// as an agent. It searches the lists of the given area and of the areas that contain it. Staff who have linked their
-// WeChat to their staff account need not be on a list; they are checked separately.
+// as an agent. It searches the lists of the given area and of the areas that contain it.
 //
 // Choice: staff of the office or of a property company may not be agents; see docs/develop/law.md.
 const barredIn = `SELECT COUNT(*) > 0 FROM barred_agents WHERE phone_index = ? AND phone_index <> ''
@@ -37,11 +36,10 @@ func notBarred(tx *gorm.DB, agentID, areaCode string) error {
 	if err := tx.Raw(barredIn, agent.PhoneIndex, areaCode).Scan(&named).Error; err != nil {
 		return fmt.Errorf("find whether an agent is barred: %w", err)
 	}
-	office, err := identity.IsStaff(tx, agentID)
-	if err == nil && (named || office) {
+	if named {
 		return ErrAgentBarred
 	}
-	return err
+	return nil
 }
 
 const (

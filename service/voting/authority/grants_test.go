@@ -294,13 +294,9 @@ func TestAnAgentWhoJoinsTheOfficeCastsNoMore(t *testing.T) {
 		o.Must(err)
 		_, err = o.Authority.AcceptGrant(o.Ctx, agent, g.Token)
 		o.Must(err)
-		staff := model.Staff{ID: store.NewID(), Username: "joined", Role: model.RoleCommunity, AreaCode: CommunityCode,
-			PasswordAt: Start, CreatedAt: Start}
-		o.Insert(&staff)
-		o.Exec("INSERT INTO wechat_accounts (app_id, open_id, resident_id, created_at) VALUES (?, ?, ?, ?)", "app", "open",
-			agent.ID, Start)
-		o.Exec("INSERT INTO staff_wechat (app_id, open_id, staff_id, linked_at) VALUES (?, ?, ?, ?)", "app", "open", staff.ID,
-			Start)
+		_, err = o.Authority.BarAgent(o.Ctx, Clerk, "测试戊", "19900000032", "staff")
+		o.Must(err)
+		o.Exec("UPDATE grants SET status = 'active', ended_at = NULL") // accepted at the instant of the barring
 		_, err = b.Try(agent, b.Ballot("1-1-1", vote.Agree))
 		o.Refuses(err, authority.ErrAgentBarred, "")
 	})

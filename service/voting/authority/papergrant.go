@@ -134,7 +134,7 @@ func (s *Service) decideGrant(tx *gorm.DB, caller model.Caller, g *model.Grant, 
 	case g.Status != model.GrantPending:
 		return ErrGrantDecided
 	}
-	if err := identity.CheckDifferentPerson(tx, caller, g.EnteredBy, ErrOwnGrantWork); err != nil {
+	if err := identity.CheckDifferentPerson(caller, g.EnteredBy, ErrOwnGrantWork); err != nil {
 		return err
 	}
 	g.DecidedBy = caller.ID

@@ -115,10 +115,9 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 }
 
 // mayCheck returns ErrOwnEntry if the caller may not make the second check (复核) of a paper ballot. That is so if the
-// caller entered the ballot, with this account or another linked to the same WeChat. It is also so if the caller is a
-// resident scrutineer (监票人) and one of the voter's owners.
+// caller entered the ballot, or is a resident scrutineer (监票人) and one of the voter's owners.
 func mayCheck(tx *gorm.DB, caller model.Caller, waiting *model.Ballot, now time.Time) error {
-	err := identity.CheckDifferentPerson(tx, caller, waiting.StaffID, ErrOwnEntry)
+	err := identity.CheckDifferentPerson(caller, waiting.StaffID, ErrOwnEntry)
 	if err != nil || caller.Kind == model.StaffSession {
 		return err
 	}

@@ -248,33 +248,12 @@ func TestPapersThatCameInAreLogged(t *testing.T) {
 	})
 }
 
-// TestOnePersonWithTwoAccountsChecksNothingOfTheirOwn links two accounts, and
-// then a scrutineer's, to the WeChat of whoever typed a paper.
-func TestOnePersonWithTwoAccountsChecksNothingOfTheirOwn(t *testing.T) {
+func TestWhoTypedAPaperDoesNotCheckIt(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
-		e := o.Build(Flats(3)...)
-		b := o.Open(e, Twice)
-		link := func(openID, staffID string) {
-			o.Exec("INSERT INTO staff_wechat (app_id, open_id, staff_id, linked_at) VALUES ('wx', ?, ?, ?)", openID, staffID,
-				o.Time.Now())
-		}
-		one := e.Of("1-1-1")
-		o.Exec("DELETE FROM wechat_accounts WHERE resident_id = ?", one.ID)
-		o.Exec("INSERT INTO wechat_accounts (app_id, open_id, resident_id, created_at) VALUES ('wx', 'same', ?, ?)", one.ID,
-			o.Time.Now())
+		b := o.Open(o.Build(Flats(3)...), Twice)
 		b.WantPaperStatus("1-1-2", vote.Agree, vote.Unconfirmed, "")
-		link("same", Clerk.ID)
-		link("same", Colleague.ID)
-		for _, who := range []model.Caller{Clerk, Colleague, one} {
-			_, err := o.Ballots.ConfirmPaper(o.Ctx, who, b.Motion.ID, b.Voters["1-1-2"])
-			o.Refuses(err, ballot.ErrOwnEntry, "")
-		}
-		o.Exec("UPDATE staff_wechat SET unlinked_at = ?", o.Time.Now()) // and it helps nobody to unlink first
-		for _, who := range []model.Caller{Clerk, Colleague, one} {
-			_, err := o.Ballots.ConfirmPaper(o.Ctx, who, b.Motion.ID, b.Voters["1-1-2"])
-			o.Refuses(err, ballot.ErrOwnEntry, "")
-		}
-		o.Exec("UPDATE staff_wechat SET open_id = 'another' WHERE staff_id = ?", Colleague.ID)
+		_, err := o.Ballots.ConfirmPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"])
+		o.Refuses(err, ballot.ErrOwnEntry, "")
 		standing, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"])
 		o.Must(err)
 		if standing != vote.Counted {

@@ -40,7 +40,7 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 			return nil, err
 		}
 		paper := &versions[version-1]
-		if err := w.authorizeRetraction(tx, caller, paper); err != nil {
+		if err := w.authorizeRetraction(caller, paper); err != nil {
 			return nil, err
 		}
 		if err := s.retractEntries(tx, caller, w, row, versions, paper, reason); err != nil {
@@ -55,12 +55,12 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 	})
 }
 
-func (m *lockedMotion) authorizeRetraction(tx *gorm.DB, caller model.Caller, paper *model.Ballot) error {
+func (m *lockedMotion) authorizeRetraction(caller model.Caller, paper *model.Ballot) error {
 	switch {
 	case paper.Proof == model.ProofAccepted:
-		return identity.CheckDifferentPerson(tx, caller, paper.StaffID, surveys.ErrOwnAcceptance)
+		return identity.CheckDifferentPerson(caller, paper.StaffID, surveys.ErrOwnAcceptance)
 	case m.PaperCheck == model.PaperDouble:
-		return identity.CheckDifferentPerson(tx, caller, paper.StaffID, ErrOwnEntry)
+		return identity.CheckDifferentPerson(caller, paper.StaffID, ErrOwnEntry)
 	}
 	return nil
 }

@@ -56,7 +56,7 @@ func (s *Service) ConfirmWriteOff(ctx context.Context, caller model.Caller, moti
 		if m.IsConfirmed(w.ConfirmedBy) {
 			return nil
 		}
-		if err := identity.CheckDifferentPerson(tx, caller, w.StaffID, ErrOwnWriteOff); err != nil {
+		if err := identity.CheckDifferentPerson(caller, w.StaffID, ErrOwnWriteOff); err != nil {
 			return err
 		}
 		w.ConfirmedBy = caller.ID

@@ -5,20 +5,17 @@ package doors
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
-	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
 )
@@ -123,7 +120,7 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 }
 
 // markOwnConflicts sets IsOwnConflict on each voter whose paper ballot differs from their phone ballot and was entered
-// by the caller. Another staff account that was ever linked to the caller's WeChat counts as the caller.
+// by the caller.
 func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
 	if len(doors) == 0 {
 		return nil
@@ -139,16 +136,8 @@ WHERE v.motion_id = ? AND v.id IN ?`
 	if err := db.Raw(query, doors[0].MotionID, voterIDs).Scan(&papers).Error; err != nil {
 		return fmt.Errorf("find who entered the papers of motion %s: %w", doors[0].MotionID, err)
 	}
-	isCaller := map[string]bool{} // by staff id
 	for _, paper := range papers {
-		if _, isKnown := isCaller[paper.StaffID]; !isKnown {
-			err := identity.CheckDifferentPerson(db, caller, paper.StaffID, fault.ErrForbidden)
-			if err != nil && !errors.Is(err, fault.ErrForbidden) {
-				return err
-			}
-			isCaller[paper.StaffID] = err != nil
-		}
-		doors[slices.Index(voterIDs, paper.VoterID)].IsOwnConflict = isCaller[paper.StaffID]
+		doors[slices.Index(voterIDs, paper.VoterID)].IsOwnConflict = caller.IsAccount(paper.StaffID)
 	}
 	return nil
 }

@@ -172,7 +172,7 @@ func (s *Service) openCorrection(tx *gorm.DB, caller model.Caller, m *model.Moti
 	if c.Status != model.CorrectionProposed {
 		return nil, ErrCorrectionDecided
 	}
-	if err := identity.CheckDifferentPerson(tx, caller, c.ProposedBy, ErrOwnCorrection); err != nil {
+	if err := identity.CheckDifferentPerson(caller, c.ProposedBy, ErrOwnCorrection); err != nil {
 		return nil, err
 	}
 	return c, s.checkCorrectable(m)

@@ -61,7 +61,6 @@ async function act(step: 'disable' | 'restore' | 'reset-totp', reason: string) {
               <span v-else-if="a.password_expired" class="tag wait">密码已到期，登录时更换</span>
               <span v-else-if="a.must_change_password" class="tag wait">未修改初始密码</span>
               <span v-else class="tag done">在用</span>
-              <small v-if="a.wechat_linked_at" class="soft"> {{ day(a.wechat_linked_at) }}起可用微信登录</small>
             </td>
             <td><AccountEdit :account="a" @done="accounts.refresh" /></td>
             <td class="n deeds">

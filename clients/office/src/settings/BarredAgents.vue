@@ -26,7 +26,7 @@ const remove = useAction(async (id: string) => {
 
 <template>
   <section class="card">
-    <h2>不能当代理人的 <small>他们不能替业主投票</small></h2>
+    <h2>不能当代理人的 <small>系统只认这份名单，工作人员也要登记</small></h2>
     <p v-if="!barred.data.value?.total" class="soft">名单是空的。</p>
     <table class="t tight">
       <tbody><tr v-for="b in barred.data.value?.items" :key="b.id"><td>{{ b.name }}</td><td>{{ b.phone_masked }}</td><td class="soft">{{ WHY[b.why] }}</td><td class="n"><button class="link" :disabled="remove.busy.value" :aria-label="'删除' + b.name" @click="remove.run(b.id)">删除</button></td></tr></tbody>
