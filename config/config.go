@@ -122,10 +122,6 @@ type Settings struct {
 	// LiftObjectionsPass lets the installation of a lift (加装电梯) proceed although written objections to it are unresolved.
 	LiftObjectionsPass bool `env:"GONGDI_LIFT_OBJECTIONS_PASS"`
 
-	// PublicityDays holds the length of publicity periods (公示) in days, by subject. This setting is obsolete. The
-	// server copies its values into the database once, and staff change them in the console after that.
-	PublicityDays map[string]int `env:"GONGDI_PUBLICITY_DAYS"`
-
 	given    map[string]string // the raw values from the environment and the settings file
 	exported map[string]string // the values that Export returns
 	restored map[string]string // the settings that came with a restored backup
@@ -293,9 +289,6 @@ func (s *Settings) checkSettings() error {
 	refuse(s.NoticeDays < 0 || s.NoticeDays > 365, "GONGDI_VOTE_NOTICE_DAYS must be 0 to 365")
 	refuse(s.Principals < 1 || s.Principals > 50, "GONGDI_AGENT_PRINCIPALS must be 1 to 50")
 	refuse(s.ObjectionDays < 1 || s.ObjectionDays > 60, "GONGDI_OBJECTION_DAYS must be 1 to 60")
-	for subject, days := range s.PublicityDays {
-		refuse(days < 1 || days > 366, "GONGDI_PUBLICITY_DAYS: "+subject+" must be 1 to 366")
-	}
 	refuse(s.RetentionDays < 30, "GONGDI_RETENTION_DAYS must be at least 30")
 	refuse(s.CountingDays < 0 || s.CountingDays > 60, "GONGDI_VOTE_COUNTING_DAYS must be 0 to 60")
 	refuse(s.VersionsADay < 0 || s.VersionsADay > 100_000, "GONGDI_VOTE_VERSIONS_A_DAY must be 0 to 100000")
@@ -319,10 +312,6 @@ func (s *Settings) checkSettings() error {
 func (s Settings) Warnings() (warnings []string) {
 	for _, name := range s.repeated {
 		warnings = append(warnings, name+" is set twice in the settings' file, and the last line prevails（重复填写，最后一行生效）")
-	}
-	if len(s.PublicityDays) > 0 {
-		warnings = append(warnings, "GONGDI_PUBLICITY_DAYS is retired: the server stores its values once, "+
-			"after which they are changed in the console and the setting can be removed")
 	}
 	if s.Env == Production && s.MetricsListen != "" && !s.MetricsUnpublished && !isInside(s.MetricsListen) {
 		warnings = append(warnings, "GONGDI_METRICS_LISTEN can be reached from outside; where its port is not "+

@@ -3,10 +3,8 @@ package config
 import (
 	"fmt"
 	"io"
-	"maps"
 	"net/url"
 	"reflect"
-	"slices"
 	"strings"
 )
 
@@ -51,21 +49,10 @@ func listFieldsOf(prefix string, group reflect.Value) (fields []field) {
 }
 
 func formatValue(value any) string {
-	switch typed := value.(type) {
-	case []string:
-		return strings.Join(typed, ",")
-	case map[string]int:
-		return formatPairs(typed)
+	if list, isList := value.([]string); isList {
+		return strings.Join(list, ",")
 	}
 	return fmt.Sprint(value)
-}
-
-func formatPairs(values map[string]int) string {
-	var pairs []string
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		pairs = append(pairs, fmt.Sprintf("%s:%d", name, values[name]))
-	}
-	return strings.Join(pairs, ",")
 }
 
 // hideInURL masks the parts of a URL that may be credentials: the user information, and all query parameters except a

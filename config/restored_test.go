@@ -20,6 +20,18 @@ func readSecretFrom(t *testing.T, content string) string {
 	return s.AlarmSecret
 }
 
+func TestARemovedSettingInABackupIsNotOffered(t *testing.T) {
+	unset(t)
+	here, err := Parse("")
+	if err != nil {
+		t.Fatal(err)
+	}
+	lines := here.FormatDifferences(map[string]string{"GONGDI_PUBLICITY_DAYS": "result:10", "GONGDI_OBJECTION_DAYS": "9"})
+	if strings.Contains(lines, "PUBLICITY") || !strings.Contains(lines, "GONGDI_OBJECTION_DAYS=9") {
+		t.Error(lines)
+	}
+}
+
 func TestRestoredSettingsAreReadAsTheyWere(t *testing.T) {
 	unset(t)
 	here, err := Parse("")

@@ -150,9 +150,6 @@ func New(ctx context.Context, o Options) (*Server, error) {
 	if err := errors.Join(s.Lifts.Seed(ctx), s.Calendar.Seed(ctx)); err != nil {
 		return nil, err
 	}
-	if err := s.Notices.ImportTerms(ctx, o.Settings.PublicityDays); err != nil {
-		return nil, fmt.Errorf("GONGDI_PUBLICITY_DAYS: %w", err)
-	}
 	networks, err := o.Settings.ParseStaffNetworks()
 	if err != nil {
 		return nil, err
