@@ -65,31 +65,14 @@ var registryPart = regexp.MustCompile(`\b(importing|binding|representation)\.`)
 // the subpackage out of OpenAPI schema names.
 var staffSubject = regexp.MustCompile(`gongdi/api/staff/\w+`)
 
-// releasedNames maps the schema names of renamed Go types to the names that were released, because generated clients
-// name their classes after the schemas.
-var releasedNames = map[string]string{
-	"BankPossibleDuplicate":     "BankTwin",
-	"MessagesChannelCounts":     "MessagesSplit",
-	"RegistryOwnerMatch":        "RegistryLikeness",
-	"RegistryRequestDetails":    "RegistryCaseFile",
-	"RegistryRevealedHomeData":  "RegistryRevealed",
-	"RegistrySMSPreference":     "RegistrySMSWish",
-	"SealWarning":               "OpenMatter",
-	"WaitingDecisionResult":     "WaitingDecided",
-	"WaitingListDecisionResult": "WaitingListDecided",
-	"WaitingOpenMatter":         "WaitingConcern",
-
-	"ResidentPost-complaintsRequest": "Post-complaintsRequest",
-}
-
 // nameSchema returns the OpenAPI schema name of a type. For the packages in bodyPackages it adds the package name as a
-// prefix, to distinguish types of the same name. A name in releasedNames is replaced by the released one.
+// prefix, to distinguish types of the same name.
 func nameSchema(t reflect.Type, hint string) string {
 	name := huma.DefaultSchemaNamer(t, hint)
 	if pkg := bodyPackages.FindStringSubmatch(registryPart.ReplaceAllString(spellType(t), "registry.")); pkg != nil {
 		name = strings.ToUpper(pkg[1][:1]) + pkg[1][1:] + name
 	}
-	return cmp.Or(releasedNames[name], name)
+	return name
 }
 
 // spellType spells a type for nameSchema. Every subpackage of api/staff is written as "staff", so that published schema

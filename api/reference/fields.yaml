@@ -185,7 +185,7 @@ schemas:
     overridden: 其中被工作人员撤回或改录的份数
     refused: 不予计入的份数，含申请被拒绝或撤回的
     undecided: 未核对的份数
-  WaitingConcern:
+  WaitingOpenMatter:
     kind: vote 业主表决，lift 加装电梯，collection 筹资
     begins_at: 开始时间
     closes_at: 表决的截止时间
@@ -678,7 +678,7 @@ schemas:
     received_fen: 已到账，扣除退款，分
   Put-lift-plans-id-pledges-property_idRequest:
     plan_version: 居民看过的方案版本
-  Post-complaintsRequest:
+  ResidentPost-complaintsRequest:
     text: 问题描述；有录音或照片时可以不传
     category: 类别代码，不传则根据文字判断
     kind: complaint 投诉，consultation 咨询，help 求助，suggestion 建议

@@ -48,8 +48,7 @@ func (h *handlers) listEstates(ctx context.Context, in *struct {
 	return api.Answer(body), err
 }
 
-// listDoorBody is a page of homes. Its name yields the same OpenAPI schema name as api.List[doorBody], which was
-// released and on which generated clients rely.
+// listDoorBody is a page of homes.
 type listDoorBody struct {
 	api.List[doorBody]
 	NoDocuments bool `json:"no_documents,omitempty" doc:"true if the estate's owners' list has no document numbers, so that id_last6 cannot match"`

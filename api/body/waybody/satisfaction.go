@@ -5,9 +5,8 @@ import (
 	"gongdi/service/projects"
 )
 
-// StaffEstateSatisfaction is an estate's satisfaction rate (满意率) with its counts and its source. The type's name is a
-// published OpenAPI schema name.
-type StaffEstateSatisfaction struct {
+// EstateSatisfaction is an estate's satisfaction rate (满意率) with its counts and its source.
+type EstateSatisfaction struct {
 	SurveyID  string          `json:"survey_id" doc:"the id of the survey; empty for an outside record (线下登记)"`
 	RecordID  string          `json:"outside_record_id,omitempty"`
 	Answers   int64           `json:"answers" doc:"the number of responses from this estate"`
@@ -22,12 +21,12 @@ type StaffEstateSatisfaction struct {
 }
 
 // NewEstateSatisfaction converts an estate's satisfaction rate to its response body. It returns nil for nil.
-func NewEstateSatisfaction(r *projects.Rate) *StaffEstateSatisfaction {
+func NewEstateSatisfaction(r *projects.Rate) *EstateSatisfaction {
 	if r == nil {
 		return nil
 	}
 	sum := projects.SumRates(r)
-	body := &StaffEstateSatisfaction{Answers: r.Answered, Homes: r.Homes, Rate: (*api.Hundredths)(sum.Percent()),
+	body := &EstateSatisfaction{Answers: r.Answered, Homes: r.Homes, Rate: (*api.Hundredths)(sum.Percent()),
 		Satisfied: sum.Numerator(), Valid: sum.Valid, Unit: sum.Unit(), Source: r.DescribeSource(), Lack: r.DescribeLack()}
 	if body.Rate != nil {
 		body.Formula = sum.DescribeFormula()

@@ -20,12 +20,12 @@ type estateWay struct {
 	ProjectID string                          `json:"project_id,omitempty" doc:"the id of the project on which the stage and next step are based"`
 	WorksDone *int                            `json:"works_done_bp,omitempty" doc:"the progress of the works of the project project_id, in hundredths of a percent"`
 
-	Delays           []project.Gap                              `json:"delays" doc:"the project's overdue milestones and overdue problems"`
-	Verdict          project.Verdict                            `json:"verdict,omitempty" doc:"the verdict of the eligibility findings (排查记录): eligible, incomplete, not_eligible or excluded"`
-	RuledOut         string                                     `json:"ruled_out,omitempty" doc:"why the estate is ineligible or excluded, and what the county can do; omitted once the county has admitted the estate"`
-	Agreement        api.Maybe[reporting.Agreement]             `json:"agreement" doc:"the residents' consent to the scheme, or else their willingness to renew"`
-	WillingAgreement api.Maybe[reporting.Agreement]             `json:"willingness_agreement"`
-	Satisfaction     api.Maybe[waybody.StaffEstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record (线下登记) from which the estate's satisfaction rate comes"`
+	Delays           []project.Gap                         `json:"delays" doc:"the project's overdue milestones and overdue problems"`
+	Verdict          project.Verdict                       `json:"verdict,omitempty" doc:"the verdict of the eligibility findings (排查记录): eligible, incomplete, not_eligible or excluded"`
+	RuledOut         string                                `json:"ruled_out,omitempty" doc:"why the estate is ineligible or excluded, and what the county can do; omitted once the county has admitted the estate"`
+	Agreement        api.Maybe[reporting.Agreement]        `json:"agreement" doc:"the residents' consent to the scheme, or else their willingness to renew"`
+	WillingAgreement api.Maybe[reporting.Agreement]        `json:"willingness_agreement"`
+	Satisfaction     api.Maybe[waybody.EstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record (线下登记) from which the estate's satisfaction rate comes"`
 }
 
 func (h *handlers) showEstateWay(ctx context.Context, in *struct {

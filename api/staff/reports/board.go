@@ -78,7 +78,7 @@ type boardItem struct {
 	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"the next step; null if nothing is to be done"`
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the figures of one vote: on the scheme or the lift, else on willingness. Use it only for percentages and areas; it may not be the result that counts, which consent_state and bar give"`
 
-	Satisfaction *waybody.StaffEstateSatisfaction `json:"satisfaction,omitempty" doc:"the estate's satisfaction rate (满意率), with its counts and source"`
+	Satisfaction *waybody.EstateSatisfaction `json:"satisfaction,omitempty" doc:"the estate's satisfaction rate (满意率), with its counts and source"`
 }
 
 func (h *handlers) listEstateBoard(ctx context.Context, in *struct {

@@ -13,7 +13,7 @@ const emit = defineEmits<{ confirmed: [] }>()
 const accounts = useQuery(() => want(api.GET('/api/v1/staff/ledger/accounts')))
 defineExpose({ refresh: accounts.refresh })
 const rows = computed(() => accounts.data.value?.items.filter((a) => !props.purposeId || a.purpose.id === props.purposeId) ?? [])
-const told = ref<Schema['MessagesSplit']>()
+const told = ref<Schema['MessagesChannelCounts']>()
 const confirm = useAction(async (id: string) => {
   const { households } = await want(api.POST('/api/v1/staff/ledger/accounts/{id}/confirm', { params: { path: { id } } }))
   await accounts.refresh()

@@ -74,7 +74,7 @@ async function publish() {
   await router.push(notice.published ? '/notices/' + notice.notice_id : `/notices/${notice.notice_id}/draft`)
 }
 const remind = useAction(async () => (await want(api.POST('/api/v1/staff/ledger/remind', { body: { purpose: purpose.value } }))).households)
-const reminded = ref<Schema['MessagesSplit']>()
+const reminded = ref<Schema['MessagesChannelCounts']>()
 const anyDue = computed(() => Object.values(reminded.value ?? {}).some(Boolean))
 const remindAll = async () => (reminded.value = await remind.run())
 </script>

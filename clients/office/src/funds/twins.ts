@@ -1,6 +1,6 @@
 import { api, want, type Schema } from '../api/client'
 
-export type Twin = Schema['BankTwin']
+export type Twin = Schema['BankPossibleDuplicate']
 export type Voucher = Schema['StaffVoucherBody']
 
 /** The receipt or the bank's row that a clerk is asked about. */

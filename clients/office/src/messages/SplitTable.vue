@@ -4,7 +4,7 @@ import type { Schema } from '../api/client'
 import { count } from '../words'
 
 // Households by how a message reached them, a row for each named count that exists.
-const props = defineProps<{ rows: Record<string, Schema['MessagesSplit'] | undefined> }>()
+const props = defineProps<{ rows: Record<string, Schema['MessagesChannelCounts'] | undefined> }>()
 const WAYS = { wechat: '微信', sms: '短信', inbox_only: '仅站内消息', not_reached: '未通知到' } as const
 const shown = computed(() => Object.entries(props.rows).flatMap(([name, split]) => (split ? [{ name, split }] : [])))
 </script>

@@ -7,7 +7,7 @@ import { sayBase } from '../surveys/estateRate'
 import { count } from '../words'
 
 // An estate's satisfaction rate, with its base and its source.
-defineProps<{ satisfaction: Schema['StaffEstateSatisfaction'] }>()
+defineProps<{ satisfaction: Schema['EstateSatisfaction'] }>()
 </script>
 
 <template>

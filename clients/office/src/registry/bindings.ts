@@ -1,7 +1,7 @@
 import type { Schema } from '../api/client'
 
 export type Request = Schema['StaffCaseBody']
-export type CaseFile = Schema['RegistryCaseFile']
+export type CaseFile = Schema['RegistryRequestDetails']
 export type ListedOwner = CaseFile['owners'][number]
 
 /** A few words with the class of their tag. */

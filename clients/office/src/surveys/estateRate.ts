@@ -2,7 +2,7 @@ import type { Schema } from '../api/client'
 import { count } from '../words'
 import { titleOf, type Question } from './answers'
 
-type Rate = Schema['StaffEstateSatisfaction']
+type Rate = Schema['EstateSatisfaction']
 
 export const sayBase = (rate: Rate): string => `${count(rate.satisfied)}/${count(rate.valid)} ${rate.unit}`
 
