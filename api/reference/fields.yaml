@@ -250,7 +250,6 @@ schemas:
     other_homes: 同一小区里我名下、尚未绑定的房屋
     notices: 仍然有效的公告
     posted_notices: 尚未核实的房屋所在处仍然有效的其他公告；正文见公开接口
-    scrutinies: 由我监票的表决
     phone_masked: 脱敏的手机号，可能为空
     site: 主办单位和备案信息
   RegistryOtherHome:
@@ -332,8 +331,6 @@ schemas:
     homes: 涉及的门牌
     note: 本户的票被否认或已作废时的说明
     urgent: 是否紧急
-  Scrutiny:
-    papers: 待复核的纸质票张数
   Site: {}
   ResidentUpcomingVote: {}
   ResidentListMotionBody: {}

@@ -49,7 +49,6 @@ type homeBody struct {
 	Payments    []paymentBody          `json:"payments" doc:"the bills with a due date that the caller has still to pay, the earliest first; for a confirmed relative, the home's bills"`
 	OtherBills  []fundbody.BillBody    `json:"other_bills,omitempty" doc:"the bills that have no due date, are reported as paid, or whose payment is waiting to be checked"`
 	Collections []collection.OwnAmount `json:"collections" doc:"the amounts that collections (筹资) ask of the homes that the caller owns, or in which the caller is a confirmed relative"`
-	Scrutinies  []authority.Scrutiny   `json:"scrutinies" doc:"the motions whose paper ballots the caller checks as a scrutineer (监票人)"`
 	Site        system.Site            `json:"site"`
 
 	Places map[string]string `json:"places,omitempty" doc:"if the caller has homes in several estates: for the id of each vote, notice, survey or case on this screen, the id of the estate, building, stairwell, home or area to which it belongs"`

@@ -90,9 +90,9 @@ func (h *handlers) addDisruptions(ctx context.Context, r homeReader, body *homeB
 	return err
 }
 
-func (h *handlers) addScrutinies(ctx context.Context, r homeReader, body *homeBody) (err error) {
-	body.Scrutinies, err = h.Voting.Authority.ScrutiniesOf(ctx, r.caller)
-	for _, s := range body.Scrutinies {
+func (h *handlers) addScrutinies(ctx context.Context, r homeReader, body *homeBody) error {
+	scrutinies, err := h.Voting.Authority.ScrutiniesOf(ctx, r.caller)
+	for _, s := range scrutinies {
 		if s.Papers > 0 {
 			body.Next = append(body.Next, nextStep{Code: stepCheckPapers, Title: fmt.Sprintf("%d张纸质票等您核对", s.Papers),
 				Topic: "您是监票人", Button: "去核对纸质票", TargetID: s.MotionID, EndsAt: &s.CountUntil})

@@ -91,8 +91,7 @@ func recallOutcome[T any](ctx context.Context, db *DB, key IdempotencyKey, out T
 		return out, failure
 	case err != nil:
 		return out, errors.Join(failure, fmt.Errorf("look up a repeated request: %w", err))
-	// releases up to 0.2.0 stored the plain digest
-	case kept.Digest != keys.Index(digestField, key.Digest) && kept.Digest != key.Digest:
+	case kept.Digest != keys.Index(digestField, key.Digest):
 		return out, ErrKeyReused
 	}
 	var first T

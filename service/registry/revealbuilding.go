@@ -36,9 +36,8 @@ type RevealedHome struct {
 // RevealedContact is a living owner's unmasked name and valid phone numbers. The home's spare numbers, which belong to
 // no particular owner, are listed with its first living owner.
 type RevealedContact struct {
-	Name     string   `json:"name"`
-	Phones   []string `json:"phones" doc:"the owner's phone numbers, without those that are marked as wrong"`
-	SaidDead bool     `json:"said_dead,omitempty" doc:"never set; use the home's death_in_note instead"`
+	Name   string   `json:"name"`
+	Phones []string `json:"phones" doc:"the owner's phone numbers, without those that are marked as wrong"`
 }
 
 // RevealBuilding returns the unmasked names and phone numbers of the owners in a building in the caller's area. It

@@ -185,19 +185,12 @@ func TestAScrutineerFindsThePapersOnTheHomeScreen(t *testing.T) {
 		s.Put(s.clerk, staff+"/ballots/"+voter, map[string]any{"channel": "paper", "choice": "agree",
 			"signed_on": s.day(0)}).Want(200)
 		first := s.Get(owner, homeScreen).Want(200)
-		if len(first.Items("scrutinies")) != 0 {
-			t.Errorf("before the naming: %s", first.Raw)
-		}
+		first.Lacks("check_papers")
 		s.Post(s.clerk, staff+"/scrutineers", map[string]any{"binding_id": first.Text("homes", 0, "id")})
-		if got := s.Get(owner, homeScreen).Want(200); got.Text("scrutinies", 0, "motion_id") != motion ||
-			got.Number("scrutinies", 0, "papers") != 1 {
-			t.Errorf("%s", got.Raw)
-		}
+		s.Get(owner, homeScreen).Want(200).Has("check_papers", "1张纸质票等您核对", `"target_id":"`+motion)
 		s.Post(owner, "/api/v1/motions/"+motion+"/confirmations", map[string]any{"voter_ids": []string{voter}}).Want(200)
 		s.Post(s.clerk, staff+"/close", map[string]any{"reason": "演示"}).Want(200)
-		if got := s.Get(owner, homeScreen).Want(200); len(got.Items("scrutinies")) != 0 {
-			t.Errorf("after the seal: %s", got.Raw)
-		}
+		s.Get(owner, homeScreen).Want(200).Lacks("check_papers")
 		if past := s.Get(owner, "/api/v1/motions?outcomes=true").Want(200); past.Text("items", 0, "outcome") != "not_passed" {
 			t.Errorf("%s", past.Raw)
 		}

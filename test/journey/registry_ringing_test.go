@@ -46,14 +46,14 @@ func TestARemarkOfADeathMarksTheHomeAndHidesNoNumber(t *testing.T) {
 
 		opened := w.revealBuilding(w.clerk).Want(200)
 		opened.Has("丈夫李明（已故），女儿 199 0000 0003", `"name":"测试甲","phones":["`+widow.phone()+`"]`)
-		opened.Lacks("said_dead", "deceased", widow.document())
+		opened.Lacks("deceased", widow.document())
 		wantInText(t, fmt.Sprint(opened.At("homes", 0)), "death_in_note:true")
 		wantInText(t, fmt.Sprint(opened.At("homes", 1)), "-death_in_note")
 		wantInText(t, w.openPaper(w.clerk, motion, 0).Want(200).Raw, "death_in_note -owner_died")
 		wantInText(t, w.openPaper(w.clerk, motion, 2).Want(200).Raw, "-death_in_note -owner_died")
 
 		rung := w.ringEverybody(motion)
-		wantInText(t, fmt.Sprint(rung), widow.phone()+" -said_dead")
+		wantInText(t, fmt.Sprint(rung), widow.phone())
 		for _, call := range rung {
 			if strings.Contains(call, widow.phone()) {
 				wantInText(t, call, "death_in_note:true 丈夫李*（已故）")

@@ -107,7 +107,7 @@ func (p *countedPhone) playScrutiny(motion string) {
 	paper := object{"channel": "paper", "choice": "agree", "signed_on": p.day(0), "scan_file_ids": []string{scan}}
 	p.Put(p.clerk, staffAPI+p.ballotOf(motion, 1), paper).Want(200)
 	voter := p.send("GET /motions/{id}/papers", nil, motion).Text("items", 0, "voter_id")
-	p.send("GET /me/home (scrutineer)", nil).Has(`"papers":1`)
+	p.send("GET /me/home (scrutineer)", nil).Has("1张纸质票等您核对")
 	p.read("/motions/{id}/papers/{voter_id}/scans/{file_id}", motion, voter, scan)
 	p.send("PUT /motions/{id}/papers/{voter_id}/reading", object{"choice": "oppose"}, motion, voter)
 	delete(paper, "scan_file_ids")

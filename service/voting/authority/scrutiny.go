@@ -6,19 +6,17 @@ import (
 	"time"
 
 	"gongdi/model"
-	"gongdi/model/rule/roster"
 	"gongdi/service/voting/motion"
 )
 
 // Scrutiny is a published motion, without a final result yet, for which a resident is a scrutineer (监票人).
 type Scrutiny struct {
-	MotionID   string    `json:"motion_id"`
-	Title      string    `json:"title"`
-	Papers     int       `json:"papers" doc:"the number of paper ballots that await their check"`
-	CountUntil time.Time `json:"count_until"`
+	MotionID   string
+	Papers     int // the number of paper ballots that await their check
+	CountUntil time.Time
 }
 
-const scrutiniesOfResident = `SELECT m.id AS motion_id, m.title, m.count_until,
+const scrutiniesOfResident = `SELECT m.id AS motion_id, m.count_until,
 (SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id AND ` + motion.AwaitsCheck + `) AS papers
 FROM scrutineers s JOIN motions m ON m.id = s.motion_id
 WHERE s.resident_id = ? AND s.dismissed_at IS NULL AND m.stage = ? AND (m.count_until > ? OR m.hold_reason <> '')
@@ -31,9 +29,6 @@ func (s *Service) ScrutiniesOf(ctx context.Context, caller model.Caller) ([]Scru
 	if err := s.DB.Read(ctx).Raw(scrutiniesOfResident, caller.ID, model.StagePublished, s.Now()).
 		Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the motions of a scrutineer: %w", err)
-	}
-	for i := range rows {
-		rows[i].Title = roster.MaskNumbersIn(rows[i].Title)
 	}
 	return rows, nil
 }

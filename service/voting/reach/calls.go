@@ -34,7 +34,6 @@ type OpenCall struct {
 	ID          string            `json:"id"`
 	Name        string            `json:"name"`
 	Phone       string            `json:"phone"`
-	SaidDead    bool              `json:"said_dead,omitempty" doc:"never set; use death_in_note instead"`
 	DeathInNote bool              `json:"death_in_note,omitempty" doc:"true if a remark on a home mentions a death that is not recorded"`
 	Homes       []HomeRow         `json:"homes"`
 	Area        quantity.Area     `json:"area_m2"`
