@@ -171,12 +171,12 @@ func BenchmarkMemoryOfImport(b *testing.B) {
 	programs := listPrograms(b)
 	engines(b, func(b *testing.B, address string) {
 		t := found(b, address, 64, 0)
-		t.Upload(t.clerk, "/api/v1/staff/roster-imports?brief=true", "list.csv", listHomes(0)).Want(http.StatusCreated)
+		t.Upload(t.clerk, "/api/v1/staff/roster-imports", "list.csv", listHomes(0)).Want(http.StatusCreated)
 		version := 0
 		for prefix, path := range programs {
 			version++
 			apitest.Check(b, t.Reporting.CatchUp(b.Context()))
-			const route = "POST /staff/roster-imports?brief=true"
+			const route = "POST /staff/roster-imports"
 			dryRun, _ := t.measurePeak(b, path, route+"&dry_run=true", listHomes(version))
 			peak, seconds := t.measurePeak(b, path, route, listHomes(version))
 			var changes int

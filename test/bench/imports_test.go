@@ -22,7 +22,7 @@ func BenchmarkImport(b *testing.B) {
 			}
 			var report struct{ Changes struct{ Created int } }
 			before := p.readMetric("process_cpu_seconds_total")
-			took := p.timeCall("POST /staff/roster-imports?brief=true&sheets={}", p.clerk, list, &report)
+			took := p.timeCall("POST /staff/roster-imports?sheets={}", p.clerk, list, &report)
 			if report.Changes.Created != homes {
 				b.Fatalf("%d homes were created", report.Changes.Created)
 			}
@@ -50,7 +50,7 @@ func BenchmarkImportNumbers(b *testing.B) {
 				Changes struct{ Created, Updated int }
 			}
 			before := p.readMetric("process_cpu_seconds_total")
-			took := p.timeCall("POST /staff/roster-imports?brief=true&sheets={}", p.clerk, list, &report)
+			took := p.timeCall("POST /staff/roster-imports?sheets={}", p.clerk, list, &report)
 			if changed := report.Changes.Created + report.Changes.Updated; changed != homes {
 				b.Fatalf("%d homes were created or changed", changed)
 			}

@@ -41,17 +41,15 @@ func TestAWorkbookHasASheetForEachEstate(t *testing.T) {
 			return fmt.Sprint(values)
 		}
 		send("").Code(422, "estate_unknown")
-		released := send("?dry_run=true&estate=" + url.QueryEscape("丙试苑")).Want(200)
-		wantText(t, "with estate", list(released, "estates", "name"), "[丙试苑 甲试花园宿舍]")
-		wantText(t, "an error a row", fmt.Sprint(len(released.Items("errors"))), "9")
-		released.Has("area_source_missing")
+		named := send("?dry_run=true&estate=" + url.QueryEscape("丙试苑")).Want(200)
+		wantText(t, "with estate", list(named, "estates", "name"), "[丙试苑 甲试花园宿舍]")
 
 		wantText(t, "proposed", list(send("?dry_run=true&sheets={}").Want(200), "sheets", "estate"), "[锦绣江南 甲试花园 ]")
 		for _, faulty := range []string{`{"没有":"丙试苑"}`, `{"汇总":" "}`, `[1]`} {
 			send("?sheets="+url.QueryEscape(faulty)).Code(422, "invalid_request")
 		}
 		answer := "?sheets=" + url.QueryEscape(`{"汇总":"丙试苑"}`)
-		preview := send(answer + "&dry_run=true&brief=true").Want(200).Lacks("area_source_missing")
+		preview := send(answer + "&dry_run=true").Want(200).Lacks("area_source_missing")
 		wantText(t, "findings", list(preview, "errors", "estate"), "[锦绣江南 甲试花园 丙试苑]")
 
 		marked, err := excelize.OpenReader(bytes.NewReader(send("/marked" + answer).Want(200).Raw))

@@ -107,7 +107,6 @@ func (in *ListUpload) readAnswers() (columns, sheets map[string]string, err erro
 
 func (h *handlers) importRoster(ctx context.Context, in *struct {
 	ListUpload
-	Brief       bool   `query:"brief" doc:"shorten the report: a missing column gives one error, and area_source_missing is not reported"`
 	DryRun      bool   `query:"dry_run" doc:"return the report without importing; the list can then be applied by the report's id for 24 hours"`
 	AcceptValid bool   `query:"accept_valid" doc:"import the list despite faulty rows, storing those that name a home as incomplete homes"`
 	Estate      string `query:"estate" maxLength:"100" doc:"the id or name of the estate, for a list that names no estate"`
@@ -134,7 +133,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 		DryRun: in.DryRun, Keep: true, AcceptValid: in.AcceptValid, FileName: name,
 		Estate: in.Estate, Building: in.Building, Columns: columns, Replace: in.Replace, Reason: in.Reason,
 		Overrule: strings.Split(in.Overrule, ","), Communities: communities, OmitCommonRooms: in.OmitCommon,
-		Sheets: sheets, Brief: in.Brief,
+		Sheets: sheets,
 	})
 	if err != nil {
 		return nil, withReport(err, report)

@@ -36,7 +36,6 @@ type ImportOptions struct {
 	Building string            // building for rows that name none
 	Columns  map[string]string // the meaning of columns, keyed by column letter: {"I": "area"}
 	Sheets   map[string]string // the estate of each worksheet; see roster.Options
-	Brief    bool              // see roster.Options
 
 	Communities map[string]string // by estate name: the community for a new estate whose rows name none
 

@@ -63,7 +63,7 @@ func (s *Service) readRoster(ctx context.Context, src io.ReaderAt, size int64, o
 	}
 	return roster.Read(ctx, src, size, roster.Options{
 		Today: quantity.DateOf(s.Now()), BuiltThrough: profile.LastYear(s.BuiltUntil), FileName: o.FileName,
-		Estate: o.Estate, Building: o.Building, Columns: o.Columns, Stored: o.stored, Sheets: o.Sheets, Brief: o.Brief,
+		Estate: o.Estate, Building: o.Building, Columns: o.Columns, Stored: o.stored, Sheets: o.Sheets,
 	}, each)
 }
 

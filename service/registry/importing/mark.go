@@ -17,7 +17,6 @@ func (s *Service) Mark(ctx context.Context, caller model.Caller, src io.ReaderAt
 	if err := s.placeList(ctx, caller, &o); err != nil {
 		return err
 	}
-	o.Brief = true
 	report, err := s.readRoster(ctx, src, size, o, func(roster.Row) error { return nil })
 	if err != nil && !errors.Is(err, roster.ErrEstateUnknown) {
 		return fmt.Errorf("read a list: %w", err)

@@ -20,7 +20,7 @@ func TestListsOfOffices(t *testing.T) {
 		file     string
 		homes    string
 		errors   string
-		warnings string // area_source_missing and estate_reckoned left out
+		warnings string // estate_reckoned left out
 		refused  error
 	}{
 		{file: "same-sheet-name-a", refused: ErrEstateUnknown, errors: "1 estate_unknown",
@@ -81,7 +81,7 @@ func TestListsOfOffices(t *testing.T) {
 			}
 			var warnings []Finding
 			for _, f := range report.Warnings {
-				if f.Code != AreaSourceMissing && f.Code != EstateInferred {
+				if f.Code != EstateInferred {
 					warnings = append(warnings, f)
 				}
 			}

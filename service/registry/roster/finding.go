@@ -31,8 +31,8 @@ const (
 	NamePartlyStruck  Code = "name_partly_struck"
 )
 
-// Error codes for a worksheet that lacks a required column. With Options.Brief, the worksheet gets one such error
-// instead of an error for each row.
+// Error codes for a worksheet that lacks a required column. The worksheet gets one such error instead of an error for
+// each row.
 const (
 	RoomColumnMissing  Code = "room_column_missing"
 	AreaColumnMissing  Code = "area_column_missing"
@@ -52,9 +52,6 @@ const (
 	AreaAddedUp Code = "area_added_up"
 	// AreaRounded warns that a floor area had more than two decimals and was rounded. It is reported once for each file.
 	AreaRounded Code = "area_rounded"
-	// AreaSourceMissing warns that no row says where its floor area comes from (登记, 实测 or 合同). It is reported once for
-	// each file.
-	AreaSourceMissing Code = "area_source_missing"
 	// AreaFromCharges warns that the imported floor area is the billing area (计费面积), which may differ from the registered
 	// floor area.
 	AreaFromCharges Code = "area_from_charges"
@@ -134,7 +131,6 @@ var messages = map[Code]string{
 	EstateInferred:         "小区是按工作表或文件的名称判断的，请核对",
 	LineUnknown:            "没有看懂这一行，没有计入：如果是小区、楼栋或单元的名称，请在每行单独填写",
 	OthersLeftOut:          "这一列写明是租客、家属等的人没有当作产权人，请核对",
-	AreaSourceMissing:      "没有写明面积来源（登记、实测、合同），请补充",
 	AreaUnchosen:           "表中既有建筑面积又有专有建筑面积，请选择按哪一列计算表决面积",
 	AreaUnitUnknown:        "面积的单位无法识别或换算，请改为平方米",
 	RowOverflows:           "这一行的列数比表头多，内容可能已经错位（数字或文字中有逗号），面积和产权人没有导入；请核对后另存为 Excel 格式",
@@ -162,8 +158,7 @@ func (c Code) LeavesOut() bool { return c == RoomMissing || c == DuplicateProper
 
 var warnings = []Code{
 	PhoneInvalid, BuiltYearOutOfScope, ColumnUnknown, OwnerFromHouseholdHead, AreaKindMixed, AreaAddedUp,
-	AreaSourceMissing, AreaRounded,
-	AreaFromCharges,
+	AreaRounded, AreaFromCharges,
 	OwnerUncertain, OwnersUnnamed, OwnerNameAside, CoOwnerAssumed, EstateInferred, LineUnknown,
 	OthersLeftOut, OwnersTogether, RoomsTogether, FormerLeftOut, NameStruck, UseUnclear, ShareUnreadable,
 	NumberOfAccessory, OccupancyUnclear, OccupancyDiffers, OccupancyOpen, OccupancyApart, AddressUnclear,

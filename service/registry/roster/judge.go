@@ -51,7 +51,7 @@ func (t *tableReader) validateHome(h *listedHome) error {
 	}
 	t.checkEstate(h)
 	t.checkAreaKind(estateName{row.Community, row.Estate})
-	t.countRow(row, h.doubt != nil || t.options.Brief && t.reportMissingColumns(h, &owners))
+	t.countRow(row, h.doubt != nil || t.reportMissingColumns(h, &owners))
 	t.warnAboutHome(h, &owners)
 	t.warnOfHints(h, besideNames)
 	t.warnOfTenant(h)
@@ -70,7 +70,6 @@ func (t *tableReader) describeHome(h *listedHome) {
 	row.Occupancy = h.occupancy
 	row.Tenure = rule.TenureOf(h.text[tenure])
 	row.Note = rule.Clean(h.text[note], noteLimit)
-	t.sourced = t.sourced || row.AreaSource != ""
 	if n, ok := rule.Floor(h.text[floor]); ok {
 		row.Floor = &n
 	}

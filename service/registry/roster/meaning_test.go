@@ -39,7 +39,7 @@ func TestLinesMeanWhatTheySay(t *testing.T) {
 		{"a unit", "金园小区", "房号,登记面积(万平米),权利人|101,0.008,赵甲", "101 80.00 赵甲", ""},
 		{"a unit that is not known", "金园小区", "房号,登记面积(亩),权利人|101,1,赵甲", "101 赵甲", "B2 area_unit_unknown"},
 		{"two areas", "金园小区", "房号,登记建筑面积,专有建筑面积,权利人|101,80,70,赵甲", "101 70.00 赵甲",
-			"B1 area_unchosen|C1 area_unchosen|C1 area_kind_mixed|C1 area_source_missing"},
+			"B1 area_unchosen|C1 area_unchosen|C1 area_kind_mixed"},
 		{"shares", "金园小区", head + ",份额|101,80,赵甲,60%|101,80,钱乙,2/5|102,60,孙丙、李丁,各二分之一|103,60,周戊,100%",
 			"101 80.00 赵甲;钱乙 3/5 2/5|102 60.00 孙丙;李丁 1/2 1/2|103 60.00 周戊", ""},
 		{"shares above the whole", "金园小区", head + ",份额|101,80,赵甲、钱乙,60%、60%", "101 80.00 赵甲;钱乙", "D2 share_unreadable"},

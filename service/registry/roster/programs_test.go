@@ -149,7 +149,7 @@ func TestListsOfPrograms(t *testing.T) {
 			[]tab{{name: "金园小区", rows: [][]any{{"房号", "面积", "业主"}, {"101", "80", "赵试甲"}, {"102"}, {"103", "80", "赵试乙"}}}}},
 		{"business list", "金园小区 商铺1 80.00 赵试甲", "", lines("B1 column_unknown", "C1 owner_uncertain"),
 			[]tab{{name: "金园小区", rows: [][]any{{"商铺号", "经营者", "产权人/承租人", "面积"}, {"商铺1", "钱试甲", "赵试甲", "80"}}}}},
-		{"floors as rows", lines("金园小区 1栋1单元101 赵试甲", "金园小区 1栋2单元101 钱试甲"), lines("3 area_missing", "3 area_missing"), "",
+		{"floors as rows", lines("金园小区 1栋1单元101 赵试甲", "金园小区 1栋2单元101 钱试甲"), "2 area_column_missing", "",
 			[]tab{{name: "金园小区1栋", rows: [][]any{{"楼层", "1单元", "", "2单元", ""}, {"", "房号", "业主", "房号", "业主"},
 				{"1", "101", "赵试甲", "101", "钱试甲"}}, merged: []string{"B1:C1", "D1:E1", "A1:A2"}}}},
 	} {
@@ -161,13 +161,7 @@ func TestListsOfPrograms(t *testing.T) {
 			if got := short(report.Errors); got != c.errors {
 				t.Errorf("errors\n%s\nwant\n%s", got, c.errors)
 			}
-			var told []Finding
-			for _, f := range report.Warnings {
-				if f.Code != AreaSourceMissing {
-					told = append(told, f)
-				}
-			}
-			if got := short(told); got != c.warnings {
+			if got := short(report.Warnings); got != c.warnings {
 				t.Errorf("warnings\n%s\nwant\n%s", got, c.warnings)
 			}
 		})
@@ -190,7 +184,7 @@ func TestWhatTheCallerSaysOfAList(t *testing.T) {
 	}
 	got, report := read(Options{Estate: "验收小区", Building: "3栋",
 		Columns: map[string]string{"C": "area", "Sheet1!D": "document", "E": "ignore"}})
-	if want := lines("验收小区 3栋101 80.00 赵试甲", "验收小区 3栋102 81.00 赵试乙 "+person(1)); got != want || len(report.Warnings) != 1 {
+	if want := lines("验收小区 3栋101 80.00 赵试甲", "验收小区 3栋102 81.00 赵试乙 "+person(1)); got != want || len(report.Warnings) != 0 {
 		t.Errorf("%s, %s", got, short(report.Warnings))
 	}
 	if got, _ := read(Options{Estate: "验收小区"}); got != lines("验收小区 101 33.00 赵试甲", "验收小区 102 33.00 赵试乙 ") {

@@ -58,10 +58,6 @@ type Options struct {
 	// based on that worksheet's name.
 	Sheets map[string]string
 
-	// Brief shortens the report on an imported owners' list. A missing column is reported once instead of in each row, and
-	// a missing source of the floor areas (面积来源) is not reported.
-	Brief bool
-
 	// Columns sets the meaning of columns by their letters, for every sheet or for one: {"I": "area", "名册!K": "ignore"}.
 	// The meanings are estate, community, building, unit, floor, room, address, use, area, area_source, certificate,
 	// owner, document, document_kind, phone, tenure, built_year, note, occupancy, postal_address and ignore.
@@ -93,11 +89,9 @@ type reader struct {
 	partial   []*tableReader         // tables that lack the areas or the owners of their homes
 	parts     []*listedHome          // the homes of the partial tables
 	former    []*listedHome          // the homes named in former owners' rows
-	sourced   bool
-	rounded   bool // an area was rounded, and the warning is already in the report
-	nameless  bool // some home has no estate
+	rounded   bool                   // an area was rounded, and the warning is already in the report
+	nameless  bool                   // some home has no estate
 	headers   int
-	firstLine Finding // the position of the first header, for a warning about the whole file
 	told      map[toldOnce]bool
 	guesses   map[string]place    // by sheet: the place inferred from the sheet's name
 	similar   map[string][]string // by sheet, the stored estates that its name may mean
@@ -176,11 +170,6 @@ func (r *reader) finishReport() (Report, error) {
 	}
 	if r.headers == 0 {
 		return Report{}, ErrNoHeader
-	}
-	if !r.sourced && !r.options.Brief && r.report.Rows > 0 {
-		r.firstLine.Code = AreaSourceMissing
-		r.firstLine.Message = AreaSourceMissing.Message()
-		r.addWarning(r.firstLine)
 	}
 	if r.nameless {
 		return r.report, ErrEstateUnknown
@@ -273,9 +262,7 @@ func (t *table) headingText() string {
 // columns.
 func (t *tableReader) warnAboutHeadings() {
 	at := func(code Code, column int) Finding { return t.newFinding(code, t.header, column, "") }
-	if t.headers++; t.headers == 1 {
-		t.firstLine = at("", max(t.at[areaSource], t.at[area]))
-	}
+	t.headers++
 	for i := range t.leftOut {
 		c := &t.leftOut[i]
 		if c.index < t.left {

@@ -162,8 +162,7 @@ func TestEveryWarning(t *testing.T) {
 		{"a household head", [][]any{{"", ""}, replaced(header, 9, "户主"), home("101", nil)}, "J2 owner_from_household_head"},
 		{"an owner beside the household head", [][]any{replaced(header, 13, "户主"), home("101", nil)}, "N1 column_unknown"},
 		{"two kinds of area", [][]any{replaced(header, 13, "套内面积"), home("101", nil)}, "H1 area_kind_mixed"},
-		{"no source of the area", [][]any{{"名册"}, replaced(header, 8, "备注"), home("101", nil), home("102", nil)},
-			"H2 area_source_missing"},
+		{"no source of the area", [][]any{{"名册"}, replaced(header, 8, "备注"), home("101", nil), home("102", nil)}, ""},
 		{"the source in the heading", [][]any{replaced(replaced(header, 8, "备注"), 7, "登记面积"), home("101", nil)}, ""},
 		{"the source in one row", [][]any{header, home("101", map[int]any{8: ""}), home("102", map[int]any{8: "实测"})}, ""},
 	} {

@@ -13,7 +13,7 @@ func TestListsOfEveryShape(t *testing.T) {
 		tabs     []tab
 		homes    string
 		errors   string
-		warnings string // area_source_missing left out
+		warnings string
 	}{
 		{
 			name: "other names in another order, numbers as numbers",
@@ -181,7 +181,7 @@ func TestListsOfEveryShape(t *testing.T) {
 				{name: "乙院", rows: [][]any{{"楼栋", "房号", "面积"}, {"1", "101", "80"}}},
 			},
 			homes:  lines("乙院 1栋101 80.00", "甲院 1栋101 张三"),
-			errors: lines("2 owner_missing", "2 area_missing"),
+			errors: lines("1 owner_column_missing", "1 area_column_missing"),
 		},
 		{
 			name: "a list of rooms that one merged area covers",
@@ -249,11 +249,7 @@ func TestListsOfEveryShape(t *testing.T) {
 			if got := short(report.Errors); got != c.errors {
 				t.Errorf("errors\n%s\nwant\n%s", got, c.errors)
 			}
-			last := len(report.Warnings) - 1
-			if last < 0 || report.Warnings[last].Code != AreaSourceMissing {
-				t.Fatalf("no source of areas is told last: %s", short(report.Warnings))
-			}
-			if got := short(report.Warnings[:last]); got != c.warnings {
+			if got := short(report.Warnings); got != c.warnings {
 				t.Errorf("warnings\n%s\nwant\n%s", got, c.warnings)
 			}
 		})

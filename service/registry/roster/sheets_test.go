@@ -106,13 +106,9 @@ func TestAMissingColumnIsOneFinding(t *testing.T) {
 					tabs[i].rows = append(tabs[i].rows, row)
 				}
 			}
-			_, brief := readWith(t, Options{Estate: "金园小区", Brief: true}, tabs...)
-			if got := strings.ReplaceAll(short(brief.Errors), "\n", "|"); got != c.want || len(brief.Warnings) > 0 {
-				t.Errorf("got %s and %s, want %s", got, short(brief.Warnings), c.want)
-			}
-			_, full := readWith(t, Options{Estate: "金园小区"}, tabs...)
-			if len(full.Errors) != full.Rows-full.Valid || full.Incomplete != brief.Incomplete {
-				t.Errorf("the full report lacks an error for each row: %s", short(full.Errors))
+			_, report := readWith(t, Options{Estate: "金园小区"}, tabs...)
+			if got := strings.ReplaceAll(short(report.Errors), "\n", "|"); got != c.want || len(report.Warnings) > 0 {
+				t.Errorf("got %s and %s, want %s", got, short(report.Warnings), c.want)
 			}
 		})
 	}

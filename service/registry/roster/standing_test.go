@@ -29,7 +29,7 @@ func TestAHomeOfTenantsSaysWhyItHasNoOwner(t *testing.T) {
 		{{"房号", "面积", "姓名", "身份"}, {"101", 80, "吴乙", "租户"}},
 		{{"房号", "姓名", "身份"}, {"101", "吴乙", "租户"}},
 	} {
-		_, report := readWith(t, Options{Estate: "金园小区", Brief: true}, tab{name: "Sheet1", rows: list})
+		_, report := readWith(t, Options{Estate: "金园小区"}, tab{name: "Sheet1", rows: list})
 		last := report.Errors[len(report.Errors)-1]
 		if last.Message != "只写了租户、家属等，产权人没有填写" {
 			t.Errorf("%v: %s", list, last.Message)

@@ -74,12 +74,6 @@ func TestAStreetsListIsReadExactly(t *testing.T) {
 		t.Errorf("%d rows, %d sound, %d incomplete; want %d, %d, %d", report.Rows, report.Valid, report.Incomplete, want.Rows,
 			want.Valid, want.Incomplete)
 	}
-	sourceless := func(f Finding) bool { return f.Code == AreaSourceMissing }
-	if f := slices.IndexFunc(report.Warnings, sourceless); f < 0 || report.Warnings[f].Row != 2 ||
-		report.Warnings[f].Sheet != "粮食局家属院" {
-		t.Error("no row says where its area comes from: told once, at the first header")
-	}
-	report.Warnings = slices.DeleteFunc(report.Warnings, sourceless)
 	sameFindings(t, "errors", report.Errors, want.Errors)
 	sameFindings(t, "warnings", report.Warnings, want.Warnings)
 	if !maps.Equal(got.Properties, want.Properties) || !maps.Equal(got.Hundredths, want.Hundredths) {

@@ -35,7 +35,7 @@ const lacksEstate = computed(() => report.value?.errors.some((e) => e.code === '
 const check = useAction(async () => {
   const named = Object.entries(answers.communities).filter(([, name]) => name && name !== NO_COMMUNITY)
   const communities = named.length ? JSON.stringify(Object.fromEntries(named)) : undefined
-  const query = { dry_run: true, brief: true, communities, ...reading.value }
+  const query = { dry_run: true, communities, ...reading.value }
   const sent = JSON.stringify(answers)
   report.value = await want(api.POST('/api/v1/staff/roster-imports', { params: { query }, body: formOf(file.value!) }))
   checkedAnswers.value = sent
