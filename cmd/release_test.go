@@ -357,6 +357,8 @@ var intendedDifferences = map[string]string{
 	`^00c3fcf .*/complaints/.* \.steps\.department `:                      "a step names who took it",
 	`^00c3fcf /api/v1/inbox \.(items has|total|unread)`:                   "the inbox shows the newest message of each thing",
 
+	`/staff/bindings\?\S* \.items\.name is \S*\*`: "the list masks applicants' names",
+
 	`provisional is (false|<nil>), and was true$`: "the holidays of 2027 have come",
 	`\.promise is .*日, and was .*日（暂定）$`:          "the holidays of 2027 have come",
 

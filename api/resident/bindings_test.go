@@ -143,7 +143,7 @@ func TestTheCommunityDecidesWhatIsPending(t *testing.T) {
 				body).Want(http.StatusCreated).Text("id"))
 		}
 		waiting := h.Get(staff, "/api/v1/staff/bindings?status=pending").Want(http.StatusOK)
-		if waiting.Number("total") != 2 || waiting.Text("items", 0, "name") != "赵某某" ||
+		if waiting.Number("total") != 2 || waiting.Text("items", 0, "name") != "赵*某" ||
 			waiting.At("items", 0, "owners", 0, "name_matches") != false {
 			t.Errorf("got %s", waiting.Raw)
 		}

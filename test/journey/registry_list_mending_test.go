@@ -65,7 +65,7 @@ func TestMendingTheClerkCanCallWhomTheListCannotMatch(t *testing.T) {
 		w.correct(0, "", map[string]any{"id": w.owner(0), "document": "", "phone": ""})
 		token, request := w.applyAsOwner("owner", 0,
 			map[string]any{"name": "测试甲", "id_last6": "123456", "contact_phone": "19900000555"})
-		if queue := w.Get(w.clerk, "/api/v1/staff/bindings?masked=true").Want(200); strings.Contains(string(queue.Raw), "测试甲") {
+		if queue := w.Get(w.clerk, "/api/v1/staff/bindings").Want(200); strings.Contains(string(queue.Raw), "测试甲") {
 			t.Errorf("the masked queue names her: %s", queue.Raw)
 		}
 		w.Get(w.clerk, request).Want(200).Has(`"name":"测试甲"`, `"phone":"19900000555"`, `"no_document":true`, `"proven":false`)

@@ -2,7 +2,6 @@ package registry
 
 import (
 	"context"
-	"fmt"
 	"net/http"
 	"time"
 
@@ -30,7 +29,7 @@ type TieBody struct {
 
 type caseBody struct {
 	TieBody
-	Name        string               `json:"name" doc:"the name that the resident entered, to compare with the identity document shown"`
+	Name        string               `json:"name" doc:"the name that the resident entered, masked"`
 	PhoneMasked string               `json:"phone_masked"`
 	Owners      []binding.OwnerMatch `json:"owners" doc:"the home's owners on the owners' list, each with the details of the request that match"`
 	EndedBefore bool                 `json:"ended_before" doc:"true if the office has previously ended a binding of this account to this home"`
@@ -81,22 +80,12 @@ func (h *handlers) listBindings(ctx context.Context, in *struct {
 	EstateID   string              `query:"estate_id" maxLength:"64"`
 	PropertyID string              `query:"property_id" maxLength:"64"`
 	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"unlisted: verified owners who are not on the owners' list; review: requests that await a second person; decided: requests that a person decided, latest first; to_answer: requests made only to answer, which status=pending lists only with property_id"`
-	Masked     bool                `query:"masked" doc:"mask the applicants' names; otherwise reading them is recorded in the audit log"`
 }) (*api.Body[api.List[caseBody]], error) {
 	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.Filter{
 		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
 	})
 	if err != nil {
 		return nil, err
-	}
-	if in.Masked {
-		for i := range cases {
-			cases[i].Name = roster.MaskName(roster.Person, cases[i].Name)
-		}
-	} else if len(cases) > 0 {
-		if err := h.Bindings.LogReading(ctx, api.Caller(ctx), "", fmt.Sprintf("%d 位申请人的姓名", len(cases))); err != nil {
-			return nil, err
-		}
 	}
 	return api.Answer(api.ListOf(cases, total, caseOf)), nil
 }
@@ -135,6 +124,7 @@ func newBindingBody(b binding.View) TieBody {
 }
 
 func caseOf(c binding.Review) caseBody {
-	return caseBody{TieBody: newBindingBody(c.View), Name: c.Name, PhoneMasked: c.PhoneMasked, Owners: c.Owners,
+	return caseBody{TieBody: newBindingBody(c.View), Name: roster.MaskName(roster.Person, c.Name),
+		PhoneMasked: c.PhoneMasked, Owners: c.Owners,
 		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer}
 }

@@ -65,8 +65,8 @@ test('every mismatch gets the same words and reaches the community, and a slip c
   assert.deepEqual(
     items.map((c) => [c.name, !!c.owners[0].no_document]),
     [
-      ['钱测试', true],
-      ['孙测试', false],
+      ['钱*试', true],
+      ['孙*试', false],
     ],
   )
   await p.go('home/index?strip=' + encodeURIComponent('链接里的话'))

@@ -30,7 +30,7 @@ const loadMonthly = () => api.GET('/api/v1/staff/reports/monthly.xlsx', { parseA
 const isEmpty = computed((): boolean => board.value?.estates === 0)
 
 const { data: bindings } = useQuery(async () => {
-  const query = { status: 'pending' as const, masked: true, page_size: 1 }
+  const query = { status: 'pending' as const, page_size: 1 }
   return keepsRegistry ? want(api.GET('/api/v1/staff/bindings', { params: { query } })) : undefined
 })
 const { data: firstDay } = useQuery(async () =>

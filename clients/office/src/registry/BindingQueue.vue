@@ -36,7 +36,7 @@ watch(tab, () => {
 
 const { data, failed, refresh } = useQuery(() => {
   const place = { estate_id: estate.value, property_id: route.query.home as string | undefined }
-  const query = { ...TABS[tab.value].query, ...place, masked: true, page: page.value, page_size: SIZE }
+  const query = { ...TABS[tab.value].query, ...place, page: page.value, page_size: SIZE }
   return want(api.GET('/api/v1/staff/bindings', { params: { query } }))
 })
 watch(data, (list) => {
