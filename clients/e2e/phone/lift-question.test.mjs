@@ -116,17 +116,3 @@ test('the lift’s page and its row say that it is paid for and not begun', asyn
   assert.match(await shownText(p), /还没登记开工[^]*方案、投票和协议\s+电梯的钱花在哪里\s+有意见/)
   assert.doesNotMatch(await shownText(p), /现在：施工|不用做什么|手续/)
 })
-
-test('the addresses of the pledge and of the official steps still open', async (t) => {
-  const place = await makeStairwell()
-  const plan = await makePlan(place)
-  const { openid } = await made.residentOf(place.homes[0].id)
-  for (const [page, words] of [
-    ['lift/pledge', '您家愿意出吗？'],
-    ['lift/official', '现在：方案'],
-  ]) {
-    const p = await phone(t, openid)
-    await p.go(`${page}?id=${plan.id}`)
-    await p.sees(words)
-  }
-})

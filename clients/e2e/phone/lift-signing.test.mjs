@@ -112,7 +112,7 @@ test('before the vote nobody is offered to sign, and an old address still takes 
   await p.sees('先投票，通过了再签字')
   assert.equal(await p.button('我签字').count(), 0)
   await sign(plan, owner)
-  await p.go('lift/unsign?id=' + plan.id)
+  await p.go('lift/sign?id=' + plan.id)
   for (const words of ['收回签字', '确定收回']) await p.tap(words)
   await p.sees('签字收回了')
   assert.ok((await asClerk('GET', `/lift-plans/${plan.id}/page`)).agreement.homes[5].refused)

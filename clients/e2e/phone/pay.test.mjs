@@ -99,12 +99,3 @@ test('a collection has two answers, and either can be changed', async (t) => {
   await p.tap('改主意了')
   await p.sees('请到社区交')
 })
-
-test('the addresses of the pages that the paying page replaced still open', async (t) => {
-  const { owner, pledge } = await made.billedForLift()
-  for (const page of ['lift/topup', 'lift/withdraw']) {
-    const p = await phone(t, owner.openid)
-    await p.go(`${page}?id=${pledge.id}`)
-    await p.sees(pledge.remit_code)
-  }
-})

@@ -25,7 +25,6 @@ test('every page has a way to it, and every way leads to a page', () => {
   const folders = [...new Set(declared.map((page) => page.split('/')[0]))].join('|')
   const namedIn = (file) =>
     [...read(source + file).matchAll(new RegExp(`'((?:${folders})/\\w+)'`, 'g'))].map((m) => m[1])
-  const leading = files.filter((file) => file !== 'platform/moved.ts') // it names pages that are gone
-  const reached = new Set(leading.flatMap((file) => namedIn(file).filter((page) => file !== `pages/${page}.vue`)))
+  const reached = new Set(files.flatMap((file) => namedIn(file).filter((page) => file !== `pages/${page}.vue`)))
   assert.deepEqual([...reached].sort(), declared.sort())
 })

@@ -4,7 +4,6 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ownerWithPaper } from '../phone/papers.mjs'
-import { billedForLift } from '../phone/renewal-world.mjs'
 import {
   answeredCase,
   ask,
@@ -18,35 +17,32 @@ import {
 } from '../phone/world.mjs'
 import { weapp } from './phone.mjs'
 
-// The first release with the address, where it stood, the address, who opens it, and what that person must see.
+// Where the address stands, the address, who opens it, and what that person must see.
 const ADDRESSES = [
-  ['00c3fcf', 'code', 'door/index?scene=e:{estate}', 'stranger', '{estateName}'],
-  ['00c3fcf', 'code', 'door/index?scene=b:{building}', 'stranger', '{estateName}{buildingName}'],
-  ['00c3fcf', 'code', 'door/index?scene=u:{unit}', 'stranger', '{estateName}{buildingName}{unitName}'],
-  ['00c3fcf', 'code', 'door/index?scene=m:{motion}', 'owner', '弃权'],
-  ['00c3fcf', 'code', 'door/index?scene=n:{notice}', 'owner', '更换总阀门'],
-  ['00c3fcf', 'code', 'door/index?scene=q:{survey}', 'owner', '楼道的灯够亮吗'],
-  ['00c3fcf', 'code', 'door/index?scene=s:{meetingCode}', 'owner', '签到了'],
-  ['c0571d2', 'code', 'door/index?scene=p:{sealed}', 'paperVoter', '您家在纸上投了票'],
-  ['7d6a9f1', 'code', 'check/index?scene={checkCode}', 'stranger', '登录：通过'],
+  ['code', 'door/index?scene=e:{estate}', 'stranger', '{estateName}'],
+  ['code', 'door/index?scene=b:{building}', 'stranger', '{estateName}{buildingName}'],
+  ['code', 'door/index?scene=u:{unit}', 'stranger', '{estateName}{buildingName}{unitName}'],
+  ['code', 'door/index?scene=m:{motion}', 'owner', '弃权'],
+  ['code', 'door/index?scene=n:{notice}', 'owner', '更换总阀门'],
+  ['code', 'door/index?scene=q:{survey}', 'owner', '楼道的灯够亮吗'],
+  ['code', 'door/index?scene=s:{meetingCode}', 'owner', '签到了'],
+  ['code', 'door/index?scene=p:{sealed}', 'paperVoter', '您家在纸上投了票'],
+  ['code', 'check/index?scene={checkCode}', 'stranger', '登录：通过'],
 
-  ['00c3fcf', 'message', 'inbox/index', 'owner', '楼道的灯坏了，办好了吗'],
-  ['00c3fcf', 'message', 'motion/detail?id={motion}', 'owner', '弃权'],
-  ['00c3fcf', 'message', 'motion/detail?id={sealed}', 'paperVoter', '通过'],
-  ['00c3fcf', 'message', 'notice/detail?id={notice}', 'owner', '更换总阀门'],
-  ['c8b6ff9', 'message', 'report/case?id={report}', 'owner', '灯换好了'],
-  ['c8b6ff9', 'message', 'survey/fill?id={survey}', 'owner', '楼道的灯够亮吗'],
-  ['c0571d2', 'message', 'doubts/entered', 'paperVoter', '不是我签的'],
-  ['719b96f', 'message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
-  ['325ca88', 'bookmark', 'lift/unsign?id={signedPlan}', 'signer', '收回签字'],
-  ['325ca88', 'bookmark', 'lift/pledge?id={signedPlan}', 'signer', '您家已经签了字'],
-  ['325ca88', 'bookmark', 'lift/official?id={signedPlan}', 'signer', '方案、投票和协议'],
+  ['message', 'inbox/index', 'owner', '楼道的灯坏了，办好了吗'],
+  ['message', 'motion/detail?id={motion}', 'owner', '弃权'],
+  ['message', 'motion/detail?id={sealed}', 'paperVoter', '通过'],
+  ['message', 'notice/detail?id={notice}', 'owner', '更换总阀门'],
+  ['message', 'report/case?id={report}', 'owner', '灯换好了'],
+  ['message', 'survey/fill?id={survey}', 'owner', '楼道的灯够亮吗'],
+  ['message', 'doubts/entered', 'paperVoter', '不是我签的'],
+  ['message', 'inbox/index?about={report}&kind=complaint', 'owner', '灯换好了'],
 
-  ['c8b6ff9', 'card', 'door/index?scene=m:{motion}', 'stranger', '去投票'],
-  ['c8b6ff9', 'card', 'help/child?token={grant}', 'stranger', '请您帮忙投票'],
-  ['325ca88', 'card', 'door/index?scene=n:{notice}', 'stranger', '检修通知'],
-  ['325ca88', 'card', 'door/index?scene=q:{survey}', 'stranger', '楼道照明'],
-  ['325ca88', 'card', 'home/index', 'owner', '{estateName}'],
+  ['card', 'door/index?scene=m:{motion}', 'stranger', '去投票'],
+  ['card', 'help/child?token={grant}', 'stranger', '请您帮忙投票'],
+  ['card', 'door/index?scene=n:{notice}', 'stranger', '检修通知'],
+  ['card', 'door/index?scene=q:{survey}', 'stranger', '楼道照明'],
+  ['card', 'home/index', 'owner', '{estateName}'],
 ]
 
 async function publishNotice(estate) {
@@ -68,9 +64,7 @@ async function prepare(t) {
   const meeting = await meetingNow(owner.token)
   const grant = { voter_id: owner.voter.voter_id, motion_id: motion.id, until: motion.closes_at }
   const check = await ask('POST', '/staff/system/phone-check-codes', { client: 'release' }, await office('admin'))
-  const billed = await billedForLift()
   const things = {
-    signedPlan: billed.pledge.purpose.id,
     estate: home.estate_id,
     estateName: home.estate,
     building: unit.building_id,
@@ -89,7 +83,6 @@ async function prepare(t) {
   const people = {
     owner: owner.openid,
     paperVoter: paperVoter.openid,
-    signer: billed.owner.openid,
     stranger: makePerson(),
   }
   return { things, people }
@@ -99,23 +92,23 @@ test('the addresses of all releases open a fitting page', async (t) => {
   const { things, people } = await prepare(t)
   const fill = (text) => text.replace(/\{(\w+)\}/g, (_, name) => things[name] ?? assert.fail('no ' + name))
 
-  for (const [since, where, address, who, words] of ADDRESSES) {
-    await t.test(`${address} in a ${where} since ${since}`, async (t) => {
+  for (const [where, address, who, words] of ADDRESSES) {
+    await t.test(`${address} in a ${where}`, async (t) => {
       const p = weapp(t, people[who])
       p.go(fill(address).replace(':', '%3A')) // as a scanned code and a card hand a scene over
       await p.sees(fill(words))
     })
   }
 
-  await t.test('a link for a chat group, since 00c3fcf, has its scene unescaped', async (t) => {
+  await t.test('a link for a chat group has its scene unescaped', async (t) => {
     const p = weapp(t, people.owner)
     p.go(fill('door/index?scene=m:{motion}'))
     await p.sees('弃权')
   })
 
-  await t.test('the plain codes, /d/SCENE since 00c3fcf, name their thing or lead to its page', async () => {
-    const doors = ADDRESSES.filter(([, where, address]) => where === 'code' && address.startsWith('door/'))
-    for (const [, , address] of doors) {
+  await t.test('the plain codes, /d/SCENE, name their thing or lead to its page', async () => {
+    const doors = ADDRESSES.filter(([where, address]) => where === 'code' && address.startsWith('door/'))
+    for (const [, address] of doors) {
       const scene = fill(address).split('scene=')[1]
       const { label } = await ask('GET', '/public/codes/' + scene)
       const answer = await fetch(`${BASE}/d/${scene}`, { redirect: 'manual' })

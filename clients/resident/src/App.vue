@@ -1,6 +1,5 @@
 <script lang="ts">
 import { onLineBack } from './platform/line'
-import { openMovedPage } from './platform/moved'
 import { readWaiting, sendAllAgain } from './api/write'
 import { noteInterruptedFiles } from './report/latefiles'
 
@@ -11,7 +10,6 @@ export default {
     onLineBack(sendAllAgain)
   },
   onShow: sendAllAgain,
-  onPageNotFound: openMovedPage,
 }
 </script>
 <style src="./style.css"></style>

@@ -92,7 +92,7 @@ function boot(root, globals, { chosen, faults, onSend }) {
   load(root + '/app.js')
   app.onLaunch?.({})
   app.onShow?.({})
-  return { app, define }
+  return { define }
 }
 
 /** makeRouter keeps the stack of pages. Parameters reach a page as they stand in the address: not decoded. */
@@ -140,7 +140,7 @@ exports.start = (root, { answer, chosen = {} }) => {
     setTimeout: (f, ms) => (ms >= longTimer ? (waiting.add(f), f) : setTimeout(f, ms)),
     clearTimeout: (timer) => waiting.delete(timer) || clearTimeout(timer),
   }
-  const { app, define } = boot(root, globals, { chosen, faults, onSend: (size) => (mostSent = Math.max(mostSent, size)) })
+  const { define } = boot(root, globals, { chosen, faults, onSend: (size) => (mostSent = Math.max(mostSent, size)) })
 
   const screen = () => every(stack.at(-1)?.show() ?? [])
   const buttons = () => screen().filter((n) => n.tag === 'button')
@@ -200,13 +200,11 @@ exports.start = (root, { answer, chosen = {} }) => {
     hasAgreed: () => state.hasAgreed, // to the privacy guide, as WeChat has it
     sent: () => mostSent,
     words: () => (stack.at(-1)?.show() ?? []).map(wordsOf).join('').replaceAll('\u200b', '').trim(),
-    /** go opens an address from outside. As in WeChat, the app may forward one whose page is gone. */
+    /** go opens an address from outside. */
     go(url) {
-      const [path, query] = ('pages/' + url).split('?')
-      if (readApp(root).pages.includes(path)) return router.reLaunch({ url: '/pages/' + url })
-      const before = calls.length
-      app.onPageNotFound({ path, query: Object.fromEntries(new URLSearchParams(query)) })
-      if (!calls.slice(before).some(({ name }) => name === 'reLaunch')) throw new Error('no page ' + url)
+      const [path] = ('pages/' + url).split('?')
+      if (!readApp(root).pages.includes(path)) throw new Error('no page ' + url)
+      return router.reLaunch({ url: '/pages/' + url })
     },
     /** scan opens a mini-program code; WeChat hands its scene over encoded. */
     scan: ({ page, scene }) => router.reLaunch({ url: `${page}?scene=${encodeURIComponent(scene)}` }),
