@@ -1,4 +1,6 @@
 import { createHash } from 'node:crypto'
+import { readdirSync, readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import uni from '@dcloudio/vite-plugin-uni'
 import { defineConfig, type Plugin } from 'vite'
 import { keepDoorsWhole } from './doors'
@@ -72,11 +74,23 @@ function useRelativeId(_: unknown, context: { filename: string; hashId?: string 
 }
 const vueOptions = { template: { compilerOptions: { nodeTransforms: [useRelativeId, addRoles, keepDoorsWhole, addCursorSpacing] } } }
 
+// Identifies a build by its sources, so that every checkout builds the same files. Generated types are left out.
+function hashSources(): string {
+  const folder = fileURLToPath(new URL('src/', import.meta.url))
+  const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((name) => name.replaceAll('\\', '/'))
+  const hash = createHash('sha256')
+  for (const name of names.sort()) {
+    if (/\.(ts|vue)$/.test(name) && !name.endsWith('.d.ts')) hash.update(readFileSync(folder + name))
+  }
+  return hash.digest('hex').slice(0, 8)
+}
+
 // GONGDI_API: where `npm run dev` finds a running `gongdi demo`.
 const api = process.env.GONGDI_API ?? 'http://127.0.0.1:8080'
 
 export default defineConfig({
   base: '/phone/',
+  define: { __BUILD__: JSON.stringify(hashSources()) },
   plugins: [((uni as any).default ?? uni)({ vueOptions }), nothingOutside(), speechPlugin(), noRandomNumbers(), ballotInFirstScript()],
   // What phones of some years ago read: WeChat's own tools change the rest, if at all.
   build: { sourcemap: false, target: 'es2018' },

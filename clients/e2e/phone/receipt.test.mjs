@@ -176,3 +176,45 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
   await p.tap('答复改了：街道没有同意给您数票的材料')
   await p.sees('请到街道当面核对')
 })
+
+test("a new build drops another build's cached pages, and no receipt or unsent ballot", async (t) => {
+  const motion = await newVote()
+  const { openid, token } = await ownerBound(motion)
+  const p = await phone(t, openid)
+  const page = 'motion/detail?id=' + motion
+  const readNames = () => p.page.evaluate(() => Object.keys(localStorage))
+  const readWrites = () =>
+    p.page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('gongdi.write.')))
+  const readReceipts = () =>
+    p.page.evaluate(() => Object.entries(localStorage).filter(([name]) => name.startsWith('gongdi.receipt.')))
+  await p.go(page)
+  await vote(p, '同意')
+  const receipts = await readReceipts()
+  assert.equal(receipts.length, 1)
+
+  const other = await newVote()
+  await p.go('motion/detail?id=' + other)
+  await p.tap(/^\s*不同意/)
+  await p.page.route('**/api/**', (route) => route.abort())
+  await p.network(false)
+  await p.tap('提交：不同意')
+  await p.page.waitForFunction(() => Object.keys(localStorage).some((name) => name.startsWith('gongdi.write.')))
+  const writes = await readWrites()
+
+  await p.page.evaluate(() => {
+    for (const name of Object.keys(localStorage).filter((name) => name.startsWith('gongdi.seen.'))) {
+      localStorage[name] = JSON.stringify({ build: 'another', at: Date.now(), data: {} })
+    }
+  })
+  await p.go(page)
+  await p.sees('手机没有网')
+  assert.ok(!(await readNames()).includes('gongdi.seen.motion.' + motion))
+  assert.deepEqual(await readReceipts(), receipts)
+  assert.deepEqual(await readWrites(), writes)
+
+  await p.page.unroute('**/api/**')
+  await p.network(true)
+  await p.go('home/index')
+  await p.page.waitForFunction(() => !Object.keys(localStorage).some((name) => name.startsWith('gongdi.write.')))
+  assert.equal((await ask('GET', '/motions/' + other, undefined, token)).my_ballots[0].choice, 'oppose')
+})

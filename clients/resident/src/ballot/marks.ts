@@ -29,7 +29,6 @@ export interface MarkLine {
 export const isAssembly = (vote: Vote): boolean => vote.method === 'assembly'
 export const isElection = (q: Question): boolean => q.method === 'election'
 export const hasOptions = (q: Question): boolean => isElection(q) || q.method === 'choose_one'
-/** isYesOrNo is true also for a motion that an older program stored without its method. */
 export const isYesOrNo = (vote: Vote): boolean => !isAssembly(vote) && !hasOptions(vote)
 export const listQuestions = (vote: Vote): Question[] => (isAssembly(vote) ? (vote.motions ?? []) : [vote])
 export const sayAssembly = (vote: Vote): string => `${vote.title}，请您定${listQuestions(vote).length}件事`

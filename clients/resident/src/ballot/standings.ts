@@ -66,8 +66,8 @@ export function listStandings(q: Question, t: Tally): StandingGroup[] {
       name: nameOption(q, option),
       standing: t.caveat ? 'not_elected' : standing,
       word: t.caveat && standing !== 'not_elected' ? caveatWords[t.caveat] : sayStanding(q, option),
-      heads: `${option.heads}位业主选${percent(option.rate?.heads_bp)}`,
-      area: `${option.area_m2}平方米${percent(option.rate?.area_bp)}`,
+      heads: `${option.heads}位业主选${percent(option.rate.heads_bp)}`,
+      area: `${option.area_m2}平方米${percent(option.rate.area_bp)}`,
     })),
   }))
   return groups.filter((group) => group.rows.length)

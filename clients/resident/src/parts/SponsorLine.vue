@@ -3,12 +3,10 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/call'
 
-// A page kept on the phone by an earlier version has none.
-const props = defineProps<{ site?: Schema['Site'] }>()
+const props = defineProps<{ site: Schema['Site'] }>()
 defineOptions({ options: { virtualHost: true } })
 const lines = computed(() => {
   const { site } = props
-  if (!site) return []
   const sponsor = site.sponsor && `主办单位：${site.sponsor}`
   const handler = site.data_handler && `个人信息处理者：${site.data_handler}`
   return [sponsor, handler, site.icp_filing, site.police_filing, site.app_filing].filter(Boolean)

@@ -3,10 +3,13 @@ import { onUnmounted, ref, watch, type Ref } from 'vue'
 import { Refused, Unanswered } from '../api/call'
 import { answered } from '../api/write'
 import { onLineBack } from '../platform/line'
-import { readStored, writeStored } from '../platform/store'
+import { readStored, removeStored, writeStored } from '../platform/store'
 import { noteCurrentPage } from './visits'
 
+declare const __BUILD__: string // see vite.config.ts
+
 interface Kept<T> {
+  build: string
   at: number // milliseconds
   data: T
 }
@@ -18,11 +21,19 @@ const freshSince = (): number => Math.max(started, answered.value, Date.now() - 
 
 /** keepSeen keeps an answer for the page that shows it next. */
 export function keepSeen(name: string, data: unknown): void {
-  writeStored('seen.' + name, { at: Date.now(), data })
+  writeStored('seen.' + name, { build: __BUILD__, at: Date.now(), data })
+}
+
+/** readKept drops an answer that another build has cached, because it may have another shape. */
+function readKept<T>(name: string): Kept<T> | undefined {
+  const kept = readStored<Kept<T>>('seen.' + name)
+  if (!kept || kept.build === __BUILD__) return kept
+  removeStored('seen.' + name)
+  return undefined
 }
 
 /** readSeen is what a page showed last, for when there is no line. */
-export const readSeen = <T>(name: string): T | undefined => readStored<Kept<T>>('seen.' + name)?.data
+export const readSeen = <T>(name: string): T | undefined => readKept<T>(name)?.data
 
 const underWay = new Map<string, { since: number; answer: Promise<unknown> }>()
 
@@ -61,7 +72,7 @@ export function useQuery<T>(name: () => string, load: () => Promise<T>, { follow
     }
   }
   async function show() {
-    const last = readStored<Kept<T>>('seen.' + name())
+    const last = readKept<T>(name())
     if (last) [data.value, at.value] = [last.data, last.at]
     asked = true
     if (!last || last.at < freshSince()) await takeAnswer(() => loadOnce(name(), load))

@@ -10,7 +10,7 @@ export interface OptionCount extends Measure {
   label: string
   standing: 'elected' | 'alternate' | 'tied' | 'not_elected'
   rank: number
-  rate?: { heads_bp?: number; area_bp?: number } // a tally that an older release left on the phone has none
+  rate: { heads_bp?: number; area_bp?: number }
   withdrawn?: boolean
   by_lot?: boolean
 }

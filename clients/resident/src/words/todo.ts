@@ -77,8 +77,8 @@ function balanceWay(b: NonNullable<Overview['balances']>[number]): Way {
 
 const billWay = (b: Bill): Way => ({ key: b.pledge_id, head: sayWaiting(b), line: `${b.label}，${nameMatter(b)}`, place: b.property_id, page: 'lift/pay', params: { id: b.pledge_id } })
 
-/** listMoney leads to the open sums that are no next step. An answer stored by an older program lacks lists. */
-export function listMoney({ balances = [], collections = [], other_bills: bills = [], next = [] }: Overview): Way[] {
+/** listMoney leads to the open sums that are no next step. */
+export function listMoney({ balances = [], collections, other_bills: bills = [], next }: Overview): Way[] {
   const open = collections.filter((c) => c.refund_claim_fen || c.said_paid_on || (c.status === 'open' && c.asked_fen && !c.declined && (c.paused || !c.answered)))
   const isStep = ({ params }: Way) => next.some((s) => s.target_id === params.id && (!params.home || s.property_id === params.home))
   return [...bills.filter((b) => !isAsked(b)).map(billWay), ...balances.map(balanceWay), ...open.map(collectionWay)].filter((way) => !isStep(way))

@@ -15,7 +15,7 @@ import OutageRows from './OutageRows.vue'
 
 const props = defineProps<{ place: Schema['PublicCodeBody']; pending?: Binding; strip?: string }>()
 defineOptions({ options: { virtualHost: true } })
-const outages = computed(() => props.place.outages ?? []) // a cached answer may lack them
+const outages = computed(() => props.place.outages)
 const outagesHead = computed(() => (outages.value.length ? '停水停电' : '现在没有停水停电的通知'))
 const aloud = computed(() => [
   props.place.at.estate,

@@ -46,7 +46,7 @@ const ownId = computed<string>(() => data.value?.id ?? id.value)
 const events = computed(() => (data.value ? eventsOf(data.value) : []))
 const question = computed(() => data.value && questionOf(data.value))
 const said = computed(() => question.value ?? events.value.find((e) => e.said))
-const mayAdd = computed(() => data.value?.actions?.includes('message')) // an answer stored by an older program has none
+const mayAdd = computed(() => data.value?.actions.includes('message'))
 const relations: Record<string, string> = { merged_into: '一起办的那一件', absorbed: '并进来的那一件', split_from: '原来的那一件', split_off: '分出去的那一件' }
 const related = computed(() => data.value?.related?.filter((other) => other.relation !== 'merged_into' || !data.value?.progress) ?? [])
 const pictures = computed(() => (data.value ? picturesOf(data.value) : []))
