@@ -85,10 +85,15 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		w.cast(stranger, motion, 0, "agree").Want(200)
 		w.Get(agent, "/api/v1/me/grants").Has(`"status":"active"`)
 		w.Post(stranger, "/api/v1/pledges/"+pledge+"/withdraw", nil).Code(409, "agreement_signed")
-		if old := w.correct(0, "", newPhone); len(old.Items("bindings_on_old_phone")) != 1 ||
-			!strings.HasSuffix(binding, old.Text("bindings_on_old_phone", 0, "id")) {
-			t.Errorf("on the old phone: %s", old.Raw)
+		w.correct(0, "", newPhone)
+		page := w.page(0)
+		for i := range page.Items("bindings") {
+			isStranger := strings.HasSuffix(binding, page.Text("bindings", i, "id"))
+			if page.At("bindings", i, "on_old_phone") != isStranger {
+				t.Errorf("on the old phone: %s", page.Raw)
+			}
 		}
+		page.Has(`"on_old_phone":true`)
 	})
 }
 

@@ -80,8 +80,7 @@ func (h *handlers) transferHome(ctx context.Context, in *struct {
 }
 
 // answerWithNewOwners returns the response for a home after a change of owners, or for a dry run of a change. It lists
-// the running votes in which the former owners keep the right to vote, and the bindings (绑定) that were verified by a
-// phone number that is no longer listed for that owner.
+// the running votes in which the former owners keep the right to vote.
 func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
 	consequences []string) (*api.Body[sheetBody], error) {
 	body, err := answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), id))
@@ -89,15 +88,6 @@ func (h *handlers) answerWithNewOwners(ctx context.Context, id string,
 		return nil, err
 	}
 	body.Body.Consequences = consequences
-	bound, err := h.listBoundTo(ctx, id)
-	if err != nil {
-		return nil, err
-	}
-	for _, b := range bound {
-		if b.OnOldPhone {
-			body.Body.OnOldPhone = append(body.Body.OnOldPhone, boundOf(b))
-		}
-	}
 	votes, err := h.Voting.Roll.ListRunningVotesOfHome(ctx, id)
 	for _, m := range votes {
 		body.Body.Votes = append(body.Body.Votes, stayingVote{ID: m.ID, Title: m.Title})

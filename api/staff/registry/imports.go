@@ -43,7 +43,6 @@ type reportBody struct {
 // importBody is one entry in the history of owners' list imports.
 type importBody struct {
 	ID         string            `json:"id"`
-	StaffID    string            `json:"staff_id"`
 	Staff      api.StaffName     `json:"staff"`
 	At         time.Time         `json:"at"`
 	Rows       int               `json:"rows"`
@@ -247,7 +246,7 @@ func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*ap
 			names = append(names, e.Name)
 		}
 		return importBody{
-			ID: i.ID, StaffID: i.StaffID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
+			ID: i.ID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
 			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt, Estates: names,
 		}
 	})), nil

@@ -58,7 +58,6 @@ type sheetBody struct {
 	AddedByHand       bool             `json:"added_by_hand" doc:"true if no imported owners' list has written this home's record"`
 	Votes             []stayingVote    `json:"votes_unchanged,omitempty" doc:"after a change of owners: the votes under way in which the home's ballot still belongs to whoever owned the home when the roll was published"`
 	Consequences      []string         `json:"consequences,omitempty" doc:"sentences that describe the effects of the change; returned for a transfer, and for a dry run, which returns the home unchanged"`
-	OnOldPhone        []boundBody      `json:"bindings_on_old_phone,omitempty" doc:"after a change of owners: the bindings that were verified by a phone number that the owners' list no longer has; staff can end them"`
 }
 
 type stayingVote struct {
@@ -190,7 +189,6 @@ type changeBody struct {
 	ID       string         `json:"id"`
 	Version  int            `json:"version"`
 	At       time.Time      `json:"at"`
-	StaffID  string         `json:"staff_id"`
 	Staff    api.StaffName  `json:"staff"`
 	ImportID string         `json:"import_id" doc:"the id of the import that made the change, or whose reversal made it; empty if a person made the change by hand"`
 	Reason   string         `json:"reason"`
@@ -209,7 +207,7 @@ func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
 	}
 	return api.Answer(api.ListOf(changes, total, func(c registry.Change) changeBody {
 		return changeBody{
-			ID: c.ID, Version: c.Version, At: c.At, StaffID: c.StaffID, Staff: api.StaffName{ID: c.StaffID},
+			ID: c.ID, Version: c.Version, At: c.At, Staff: api.StaffName{ID: c.StaffID},
 			ImportID: c.ImportID,
 			Reason:   c.Reason,
 			Fields:   c.Fields, Before: c.Before, After: c.After,
