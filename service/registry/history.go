@@ -61,7 +61,7 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 }
 
 func (s *Service) readState(sealed string) (State, error) {
-	h, err := s.DecryptState(sealed)
+	h, err := DecryptState(s.Vault, sealed)
 	if err != nil {
 		return State{}, err
 	}

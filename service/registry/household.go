@@ -126,8 +126,8 @@ func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) e
 	s := Service{Vault: v}
 	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
 	for _, c := range changes {
-		before, errBefore := s.DecryptState(c.BeforeState)
-		after, errAfter := s.DecryptState(c.AfterState)
+		before, errBefore := DecryptState(s.Vault, c.BeforeState)
+		after, errAfter := DecryptState(s.Vault, c.AfterState)
 		if err := errors.Join(errBefore, errAfter); err != nil {
 			return err
 		}

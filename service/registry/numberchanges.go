@@ -33,11 +33,11 @@ func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since
 	}
 	s := &Service{Vault: v}
 	for _, c := range history {
-		before, err := s.DecryptState(c.BeforeState)
+		before, err := DecryptState(s.Vault, c.BeforeState)
 		if err != nil {
 			return nil, err
 		}
-		after, err := s.DecryptState(c.AfterState)
+		after, err := DecryptState(s.Vault, c.AfterState)
 		if err != nil {
 			return nil, err
 		}

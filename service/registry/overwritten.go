@@ -21,11 +21,7 @@ func (h HomeState) findOwner(id string) (Person, bool) {
 }
 
 // DecryptState decrypts and parses a snapshot from a home's change history.
-func (s *Service) DecryptState(sealed string) (HomeState, error) {
-	return decryptState(s.Vault, sealed)
-}
-
-func decryptState(v *vault.Vault, sealed string) (h HomeState, _ error) {
+func DecryptState(v *vault.Vault, sealed string) (h HomeState, _ error) {
 	text, err := v.Decrypt(PastStateField, sealed)
 	if err == nil {
 		err = json.Unmarshal([]byte(text), &h)
@@ -46,7 +42,7 @@ func ListPastOwners(db *gorm.DB, v *vault.Vault, homeIDs []string) (owners []Per
 		return nil, fmt.Errorf("read the history of %d homes: %w", len(homeIDs), err)
 	}
 	for _, sealed := range states {
-		state, err := decryptState(v, sealed)
+		state, err := DecryptState(v, sealed)
 		if err != nil {
 			return nil, err
 		}
@@ -114,7 +110,7 @@ ORDER BY version LIMIT 1`, b.PropertyID, b.DecidedAt, b.DecidedAt, b.ID).Scan(&n
 		at := slices.IndexFunc(revisions, func(r *Revision) bool { return r.Property.ID == b.PropertyID })
 		state := revisions[at].Before
 		if err == nil && next != "" {
-			state, err = s.DecryptState(next)
+			state, err = DecryptState(s.Vault, next)
 		}
 		if err != nil {
 			return fmt.Errorf("read what binding %s was verified against: %w", b.ID, err)

@@ -33,10 +33,10 @@ func (s *Service) ReadOwnerHistories(db *gorm.DB, ids []string) (map[string]Owne
 }
 
 func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err error) {
-	if c.before, err = s.DecryptState(row.BeforeState); err != nil {
+	if c.before, err = DecryptState(s.Vault, row.BeforeState); err != nil {
 		return c, err
 	}
-	c.after, err = s.DecryptState(row.AfterState)
+	c.after, err = DecryptState(s.Vault, row.AfterState)
 	return c, err
 }
 

@@ -182,7 +182,7 @@ func (s *Service) findNumberBeforeOwnEntries(tx *gorm.DB, caller model.Caller, p
 		if c.StaffID != caller.ID || c.ImportID != "" {
 			break
 		}
-		before, err := s.DecryptState(c.BeforeState)
+		before, err := DecryptState(s.Vault, c.BeforeState)
 		if err != nil {
 			return "", err
 		}

@@ -15,7 +15,7 @@ const spareRemark = "其他电话：" + phoneOfZhou
 func (o *office) storePhonesInRemarks() {
 	o.exec("UPDATE properties SET spare_phones = NULL, note = ?", o.Vault.Encrypt("property.note", spareRemark))
 	older := func(encrypted string) string {
-		state, err := o.DecryptState(encrypted)
+		state, err := registry.DecryptState(o.Vault, encrypted)
 		o.must(err)
 		state.Note = spareRemark
 		state.SparePhones = nil

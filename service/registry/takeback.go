@@ -104,7 +104,7 @@ func (s *Service) isRecentlyTyped(tx *gorm.DB, propertyID string, owner Person) 
 		if c.BeforeState == "" { // the home was created
 			break
 		}
-		before, err := s.DecryptState(c.BeforeState)
+		before, err := DecryptState(s.Vault, c.BeforeState)
 		if err != nil {
 			return false, err
 		}

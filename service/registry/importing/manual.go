@@ -38,10 +38,10 @@ func (e *importRun) readHistories(ids []string) (map[string]history, error) {
 	for _, row := range rows {
 		c := pastChange{manual: row.ImportID == "", afterFile: e.firstImport != nil && !row.At.Before(*e.firstImport)}
 		var err error
-		if c.before, err = e.DecryptState(row.BeforeState); err != nil {
+		if c.before, err = registry.DecryptState(e.Vault, row.BeforeState); err != nil {
 			return nil, err
 		}
-		if c.after, err = e.DecryptState(row.AfterState); err != nil {
+		if c.after, err = registry.DecryptState(e.Vault, row.AfterState); err != nil {
 			return nil, err
 		}
 		histories[row.PropertyID] = append(histories[row.PropertyID], c)

@@ -211,7 +211,7 @@ func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before st
 		return nil, err
 	}
 	v := &registry.Revision{Property: p, Owners: owners, Before: now}
-	if v.After, err = r.DecryptState(before); err != nil {
+	if v.After, err = registry.DecryptState(r.Vault, before); err != nil {
 		return nil, err
 	}
 	if !registry.EqualValues(v.Before.Floor, v.After.Floor) {

@@ -73,7 +73,7 @@ func (r *answering) enterOwnersAgain(h *home, earlier model.RollAnswer) error {
 	if err := r.tx.Take(&change, "id = ?", earlier.ChangeID).Error; err != nil {
 		return fmt.Errorf("read the history of home %s: %w", h.ID, err)
 	}
-	before, err := r.DecryptState(change.BeforeState)
+	before, err := registry.DecryptState(r.Vault, change.BeforeState)
 	if err != nil {
 		return err
 	}
