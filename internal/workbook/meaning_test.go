@@ -41,6 +41,8 @@ func TestNumbersAreReadInTheirUnits(t *testing.T) {
 		{Money, "", "金额美元", "1", 0, ErrUnit}, {Area, "", "面积(亩)", "1", 0, ErrUnit}, {Money, "", "金额", "5美元", 0, ErrUnit},
 		{Money, "", "金额(单位：吊)", "1", 0, ErrUnit}, {Money, "", "金额(亩)", "1", 0, ErrUnit},
 		{Money, "", "金额", "285，5", 0, ErrComma}, {Money, "", "金额", "12,34.5", 0, ErrComma},
+		{Money, "", "金额", "2.500", 0, ErrNumber}, {Money, "", "金额(万元)", "2.500", 25_000_00, nil},
+		{Money, "", "金额", "2500.000", 2_500_00, nil},
 		{Money, "", "金额", "0,500", 0, ErrComma}, {Money, "", "金额", "1.200,50", 0, ErrComma},
 		{Money, "", "金额", "1.005", 0, ErrNumber}, {Money, "", "金额(万元)", "3.1415926", 0, ErrNumber},
 		{Money, "", "金额", "约5", 0, ErrNumber}, {Money, "", "金额", "12 50", 0, ErrNumber}, {Money, "", "金额", "", 0, ErrNumber},

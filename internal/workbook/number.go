@@ -23,6 +23,8 @@ func (c Cell) IsNothing() bool { return c.Kind != Fault && rule.IsBlank(c.Text) 
 var (
 	numberForm = regexp.MustCompile(`^([+-]?)([0-9][0-9,]{0,23}(?:\.[0-9,]{0,20})?(?:e[+-]?[0-9]{1,2})?)(.{0,8})$`)
 	grouped    = regexp.MustCompile(`^[1-9][0-9]{0,2}(?:,[0-9]{3})+(?:\.[0-9]*)?$`)
+	// groupedByPoint matches a text such as 2.500, which as a sum of yuan may mean 2,500 as well as 2.50.
+	groupedByPoint = regexp.MustCompile(`^[^0-9]*[1-9][0-9]{0,2}\.[0-9]{3}[^0-9]*$`)
 	// blankInNumber matches a space between digits that makes a number invalid. A space is accepted only before a group of
 	// three digits.
 	blankInNumber = regexp.MustCompile(`[0-9][\s\x{a0}\x{3000}]+(?:[0-9]{1,2}(?:[^0-9]|$)|[0-9]{4})`)
@@ -42,6 +44,9 @@ func (c Cell) Hundredths(m Measure, column Unit) (int64, error) {
 	unit := own.Or(column)
 	if unit.Unknown != "" {
 		return 0, ErrUnit
+	}
+	if m == Money && unit.Power == 0 && c.Kind == Text && groupedByPoint.MatchString(c.Text) {
+		return 0, ErrNumber
 	}
 	// Choice: if no unit is stated, a value of at most 1 is a fraction, because a sheet stores 85% as 0.85.
 	if m == Percent && !unit.Written && value.Cmp(big.NewRat(1, 1)) <= 0 {
