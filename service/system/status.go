@@ -142,11 +142,6 @@ func (s *Service) checkWechat(ctx context.Context) (Check, error) {
 	defer cancel()
 	var names, ids []string
 	var problem string
-	if s.WechatRefusal != nil {
-		if refusal := s.WechatRefusal(); refusal != nil {
-			problem = describeRefusal(refusal)
-		}
-	}
 	for _, account := range []struct {
 		name, id, secret string
 		refused          *fault.Error
@@ -162,6 +157,12 @@ func (s *Service) checkWechat(ctx context.Context) (Check, error) {
 		if err := s.CheckWechat(ctx, appID, s.Settings.Value(account.secret)); err != nil {
 			slog.WarnContext(ctx, "WeChat gives no token", "appid", appID, "error", err)
 			problem = explainRefusal(err, account.name, account.refused).Detail
+		}
+	}
+	// An earlier refusal is read after the checks, because a successful one clears it.
+	if problem == "" && s.WechatRefusal != nil {
+		if refusal := s.WechatRefusal(); refusal != nil {
+			problem = describeRefusal(refusal)
 		}
 	}
 	if public := s.Settings.Value(settings.PublicURL); s.Settings.IsTrialAddress(public) {
