@@ -18,7 +18,6 @@ import (
 	"gongdi/service/schemes"
 	"gongdi/service/support/calendar"
 	"gongdi/service/support/endings"
-	"gongdi/service/support/identity"
 	"gongdi/service/support/sms"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
