@@ -218,7 +218,7 @@ test('after the close one line of the receipt log is asked for first, and the re
   const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
   assert.match(sheet, /18份由工作人员按征询表录入，其中18份没有扫描件/)
   const downloads = (await openMenu(page, '更多')).getByRole('button', { name: '下载' })
-  assert.equal(await downloads.count(), 4) // 核验材料 is the street's
+  assert.equal(await downloads.count(), 5) // 核验材料 is the street's
   await savePicture(page, 'task-poll-more')
   assert.match(await download(page, '下载送达记录'), /unserved/)
   await choose(page, '更多', '各户和统计')

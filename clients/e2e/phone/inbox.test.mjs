@@ -42,7 +42,7 @@ async function openVote(estate) {
   const time = { opens_at: new Date(Date.now() - 60_000), closes_at: new Date(Date.now() + 5 * 86_400_000) }
   const scope = { type: 'estate', id: estate.id }
   const draft = { kind: 'willingness', title: '修屋面', text: '是否同意修屋面？', scope, ...time }
-  const { id } = await asClerk('POST', '/motions', draft)
+  const { id } = await asClerk('POST', '/motions', { ...draft, door_list: false }) // it takes no waiting answer
   return asClerk('POST', `/motions/${id}/publish`)
 }
 

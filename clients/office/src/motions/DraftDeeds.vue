@@ -66,9 +66,7 @@ async function ask(what: 'publish' | 'check'): Promise<void> {
 }
 
 async function publish() {
-  await want(
-    api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }),
-  )
+  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }))
   await router.push('/motions/' + props.id)
 }
 
