@@ -37,7 +37,7 @@ func TestANewcomersVisitTakesFewStatements(t *testing.T) {
 		for request, most := range map[string]int64{
 			"POST /auth/wechat": 8,
 			"GET /estates/{id}/properties?building=1&unit=1": 2,
-			"POST /me/bindings":                    17,
+			"POST /me/bindings":                    15,
 			"GET /motions/{id}":                    12,
 			"PUT /motions/{id}/ballots/{voter_id}": 11,
 			"GET /motions/{id}/tally":              4,

@@ -153,7 +153,7 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (View, err
 		return View{}, err
 	}
 	b.EstateID = p.EstateID
-	if err := s.ReplaceBinding(tx, b, c.home.standing); err != nil {
+	if err := s.storeBinding(tx, b, c.home.standing); err != nil { // matchClaim verifies no questioned owner
 		return View{}, err
 	}
 	if err := s.notifyOtherOwners(tx, b, p.Label, c.home.owners); err != nil {
@@ -203,6 +203,14 @@ const endTies = "UPDATE bindings SET status = 'ended', decided_at = ? WHERE id I
 // new binding is verified, it also ends the earlier verified ones. The argument standing holds the resident's pending
 // and verified bindings to that home.
 func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
+	if err := refuseQuestionedOwner(tx, b); err != nil {
+		return err
+	}
+	return s.storeBinding(tx, b, standing)
+}
+
+// storeBinding is ReplaceBinding for a caller that has locked the home and found the owner not to be questioned.
+func (s *Service) storeBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
 	var ended []string
 	for _, old := range standing {
 		if old.Status == model.BindingPending || b.Status == model.BindingVerified {
@@ -225,10 +233,13 @@ func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model
 	return s.followBinding(tx, b)
 }
 
-// followBinding runs for every binding that is stored or decided. It returns registry.ErrOwnerQuestioned if the binding
-// verifies an account as a questioned owner, so that no path can do so.
-func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
-	if b.Status != model.BindingVerified || b.Relation != model.RelationOwner {
+func verifiesOwner(b *model.Binding) bool {
+	return b.Status == model.BindingVerified && b.Relation == model.RelationOwner
+}
+
+// refuseQuestionedOwner returns registry.ErrOwnerQuestioned if the binding verifies an account as a questioned owner.
+func refuseQuestionedOwner(tx *gorm.DB, b *model.Binding) error {
+	if !verifiesOwner(b) {
 		return nil
 	}
 	isQuestioned, err := registry.IsOwnerQuestioned(tx, b.OwnerID)
@@ -237,6 +248,14 @@ func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
 	}
 	if isQuestioned {
 		return registry.ErrOwnerQuestioned
+	}
+	return nil
+}
+
+// followBinding runs for every binding that is stored or decided.
+func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
+	if !verifiesOwner(b) {
+		return nil
 	}
 	return s.OwnerBound(tx, b)
 }

@@ -99,6 +99,9 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := s.RequestChanged(tx, b.ID); err != nil {
 		return err
 	}
+	if err := refuseQuestionedOwner(tx, b); err != nil {
+		return err
+	}
 	if err := s.followBinding(tx, b); err != nil {
 		return err
 	}

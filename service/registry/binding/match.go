@@ -33,8 +33,8 @@ func (s *Service) matchClaim(tx *gorm.DB, c claim) (*model.Binding, PendingReaso
 	if proof == model.ProofNone {
 		return b, NothingMatched, s.insertTry(tx, c.residentID, c.PropertyID)
 	}
-	if isQuestioned, err := registry.IsOwnerQuestioned(tx, owner.ID); err != nil || isQuestioned {
-		return b, ForCommunity, err
+	if owner.IsQuestioned {
+		return b, ForCommunity, nil
 	}
 	if proof == model.ProofRosterPhone {
 		if because, err := s.checkPhoneProof(tx, c, owner.ID); err != nil || because != "" {
@@ -78,8 +78,9 @@ func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (Pending
 // also returns what matched: the ID number's last six digits or, failing that, the phone number. A request without a
 // name is matched by phone number alone. For the reviewing clerk, it records in b any owner whom it finds to have those
 // digits.
-func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (owner *model.Owner, proof model.Proof, _ error) {
-	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
+func (s *Service) matchOwner(tx *gorm.DB, c claim,
+	b *model.Binding) (owner *registry.CheckedOwner, proof model.Proof, _ error) {
+	owners, err := registry.ReadCheckedOwners(tx, c.PropertyID)
 	if err != nil {
 		return nil, model.ProofNone, err
 	}
@@ -87,7 +88,7 @@ func (s *Service) matchOwner(tx *gorm.DB, c claim, b *model.Binding) (owner *mod
 	phone := s.Vault.Index(registry.OwnerPhoneField, c.phone)
 	b.DigitsCompared = c.IDLast6 != ""
 	for _, o := range owners {
-		sameDigits := s.MatchesDigits(&o, c.IDLast6)
+		sameDigits := s.MatchesDigits(&o.Owner, c.IDLast6)
 		if sameDigits {
 			b.DigitsOwnerID = o.ID
 		}

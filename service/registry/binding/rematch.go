@@ -131,8 +131,8 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if err != nil || proof == model.ProofNone {
 		return nil, err
 	}
-	if isQuestioned, err := registry.IsOwnerQuestioned(tx, owner.ID); err != nil || isQuestioned {
-		return nil, err
+	if owner.IsQuestioned {
+		return nil, nil
 	}
 	var stays bool
 	if err := tx.Raw("SELECT "+StaysWithClerk+" FROM bindings x WHERE x.id = ?", b.ID).Scan(&stays).Error; err != nil {
@@ -141,7 +141,7 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if stays {
 		return nil, nil
 	}
-	others, err := registry.ListOtherHolders(tx, owner)
+	others, err := registry.ListOtherHolders(tx, &owner.Owner)
 	if err != nil || len(others) > 0 {
 		return nil, err
 	}
@@ -158,5 +158,5 @@ func (s *Service) findProvenOwner(tx *gorm.DB, b *model.Binding, phone string) (
 	if because, err = s.checkPhoneProof(tx, c, owner.ID); err != nil || because != "" {
 		return nil, err
 	}
-	return owner, nil
+	return &owner.Owner, nil
 }
