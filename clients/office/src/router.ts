@@ -1,4 +1,7 @@
-import { createRouter, createWebHashHistory } from 'vue-router'
+import { createRouter, createWebHashHistory, type LocationQueryRaw } from 'vue-router'
+
+// Clerks have sent these addresses to their colleagues.
+const SENT_LINKS: Record<string, LocationQueryRaw> = { papers: { do: 'enter_papers' }, checks: { do: 'check_papers' }, conflicts: { tab: 'conflicts' }, receipts: { tab: 'receipts' } }
 
 // A page is made anew for every address, but for those that `stay`: a draft that
 // gets its address when it is first saved, a list beside the case that is open.
@@ -13,6 +16,7 @@ export const router = createRouter({
     { path: '/motions/:id', component: () => import('./motions/MotionPage.vue'), props: true },
     { path: '/motions/:id/roll-reports', component: () => import('./motions/RollReportsPage.vue'), props: true },
     { path: '/motions/:id/calls', component: () => import('./reach/CallPage.vue'), props: true },
+    { path: '/motions/:id/:part(papers|checks|conflicts|receipts)', redirect: (to) => ({ path: '/motions/' + to.params.id, query: { ...to.query, ...SENT_LINKS[String(to.params.part)] } }) },
     { path: '/assemblies/new', component: () => import('./assemblies/AssemblyDraft.vue'), meta: { stays: 'assembly' } },
     { path: '/assemblies/:id/draft', component: () => import('./assemblies/AssemblyDraft.vue'), props: true, meta: { stays: 'assembly' } },
     { path: '/notices', component: () => import('./notices/NoticeList.vue') },
