@@ -10,7 +10,7 @@ import (
 
 func TestEachNilHookIsRefusedByName(t *testing.T) {
 	t.Parallel()
-	services := &apitest.SQLite(t).Server.Services
+	services := &apitest.SQLite(t).Services
 	hooks := server.FindHooks(services)
 	// The hooks of a service, of one that it embeds, and of one that only it points to.
 	for _, name := range []string{"lifts.Hooks.Pledges", "motion.Hooks.Code", "assembly.Hooks.Committees"} {

@@ -90,8 +90,8 @@ func OpenWith(ctx context.Context, address string, options Options) (*DB, error)
 	return nil, ErrAddress
 }
 
-// exclusiveVFS makes SQLite lock a database for one process, and keep the index of its write-ahead log in memory instead
-// of in the -shm file. Even a reader needs that index.
+// exclusiveVFS makes SQLite lock a database for one process, and keep the index of its write-ahead log in memory
+// instead of in the -shm file. Even a reader needs that index.
 const exclusiveVFS = "unix-excl"
 
 // lacksRoomForIndex reports whether SQLite could not create its -shm file, as on a full disk.

@@ -9,7 +9,7 @@ import (
 )
 
 // CountRowsRead returns how many rows and index entries MariaDB reads for the connections of db while work runs. It
-// adds up their session counters, so the server's other clients do not count. It skips the test on another MySQL server.
+// adds up their session counters, so the server's other clients do not count. It skips the test on Oracle MySQL.
 func CountRowsRead(t testing.TB, db *store.DB, work func()) int64 {
 	t.Helper()
 	before := sumRowsRead(t, db)
