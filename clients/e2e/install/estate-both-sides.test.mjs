@@ -314,13 +314,13 @@ async function castBallot(owner, picture, ...texts) {
 async function readPublicity(owner, words, picture) {
   await owner.begin('去看看公示', picture)
   await owner.reads(words, picture)
-  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+  await Promise.all([owner.page.waitForResponse('**/confirm?*'), owner.tap('知道了')])
 }
 
 async function readResult(owner, vote, picture) {
   await owner.opensRow(vote.title.replace(/^关于(.+)的表决$/, '$1'))
   await owner.reads('结果公示到', picture)
-  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+  await Promise.all([owner.page.waitForResponse('**/confirm?*'), owner.tap('知道了')])
 }
 
 /** Lets a vote open, has everybody vote, seals it without a warning and posts its result. */

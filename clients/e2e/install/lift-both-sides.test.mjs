@@ -298,7 +298,7 @@ async function sign(owner) {
 async function readPublicity(owner, words) {
   await owner.begin('去看看公示', 'publicity')
   await owner.reads(words, 'publicity')
-  await Promise.all([owner.page.waitForResponse('**/confirm'), owner.tap('知道了')])
+  await Promise.all([owner.page.waitForResponse('**/confirm?*'), owner.tap('知道了')])
   await owner.hasNothingToDo()
 }
 
