@@ -97,7 +97,7 @@ func TestCodesWaitForTheMiniProgramsRelease(t *testing.T) {
 		t.Setenv("GONGDI_WEB_APPID", "")
 		t.Setenv("GONGDI_WEB_SECRET", "")
 		want(false, "打印件不带码")
-		if h.Voting.Code != nil {
+		if h.Voting.ByPhone {
 			t.Error("ballot papers still carry a code")
 		}
 	})

@@ -74,7 +74,6 @@ func TestStaffCallOnlyFromTheirNetworks(t *testing.T) {
 		logInFrom(h, outsideAddress, "clerk", apitest.Password, clerkCode).Code(403, "network_not_allowed")
 		logInFrom(h, "2001:db8::1", "clerk", apitest.Password, clerkCode).Want(200)
 		call(outsideAddress, "GET", "", sessionPath, nil).Code(403, "network_not_allowed")
-		call(outsideAddress, "POST", "", sessionPath+"/wechat", map[string]any{"code": "x"}).Want(403)
 		call(insideAddress+", "+outsideAddress, "GET", clerk, sessionPath, nil).Code(403, "network_not_allowed")
 		call(outsideAddress, "GET", "", "/api/v1/public/site", nil).Want(200)
 

@@ -2,6 +2,7 @@ package journey
 
 import (
 	"bytes"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -9,20 +10,23 @@ import (
 	"gongdi/api/apitest"
 	"gongdi/model"
 	"gongdi/service/document/papertest"
+	"gongdi/service/doubts"
 	"gongdi/service/evidence/evidencetest"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
 )
 
 // storeStrike stores a proposal to strike all that an ending has put in doubt, as an upgraded database may hold one.
-func (w *households) storeStrike(ending string) string {
+func (w *households) storeStrike(ending string) (string, error) {
 	w.T.Helper()
 	clerk := model.Caller{Kind: model.StaffSession, ID: w.Get(w.clerk, staffAPI+"session").Want(200).Text("id"),
 		Role: model.RoleStreet, AreaCode: apitest.Street}
 	request := endings.Request{Kind: registry.KindStrike, SubjectID: ending, Reason: "已核实"}
 	strike, err := w.Endings.Submit(w.T.Context(), clerk, request, false)
-	apitest.Check(w.T, err)
-	return strike.ID
+	if err != nil {
+		return "", err
+	}
+	return strike.ID, nil
 }
 
 // strikeBallotIn has two people strike the one doubted ballot of a motion.
@@ -73,10 +77,14 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		w.Get(w.clerk, "/api/v1/staff/bindings?status=pending").Has(`"ended_before":true`)
 		w.page(0).Has(`"participation":"online"`)
 
-		strike := w.storeStrike(ending)
+		strike, err := w.storeStrike(ending)
+		apitest.Check(t, err)
 		w.act(w.second, strike, "confirm").Want(200).Has("作废本户在表决")
 		w.page(0).Has(`"participation":"none"`, `"status":"withdrawn"`)
 		w.wantDoubts()
+		if _, err := w.storeStrike(ending); !errors.Is(err, doubts.ErrNothingToStrike) {
+			t.Errorf("a second strike gives %v", err)
+		}
 		w.cast(owner, motion, 0, "oppose").Want(200)
 
 		w.act(w.clerk, ending, "revert").Code(409, "ending_built_on")

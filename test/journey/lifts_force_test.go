@@ -106,7 +106,13 @@ func TestLiftVariantInForceKeepsOthersOut(t *testing.T) {
 		byVote.agreement().Has("请先撤回已生效的方案", f.plan)
 		f.wantForce(1, 5)
 		f.wantReminded(5)
-		f.Get(f.owners[0], "/api/v1/me/home").Has(`"displaced":true`)
+		home := f.Get(f.owners[0], "/api/v1/me/home").Want(200).Has(`"leading":true`)
+		for i := range home.Items("homes", 0, "lift_plans") {
+			isInForce := home.Text("homes", 0, "lift_plans", i, "id") == f.plan
+			if isLeading := home.At("homes", 0, "lift_plans", i, "leading") == true; isLeading != isInForce {
+				t.Errorf("plan %d leads: %t; it is in force: %t", i, isLeading, isInForce)
+			}
+		}
 		f.Post(f.clerk, f.path("/withdraw"), fields{"reason": "改用别的"}).Want(204)
 		f.wantAgreed(1, 0)
 		for _, v := range []*fiveHomes{byVote, bySignature, byConsent} {

@@ -43,7 +43,7 @@ func TestCorrectingEachKindOfRecord(t *testing.T) {
 			{"data-requests", "answer", "data-requests?status=done", object{"outcome": "open"}},
 			{"evidence-requests", "answer", of("motions") + "/evidence-requests", object{"outcome": "refused"}},
 			{"roll-reports", "answer", of("motions") + "/roll-reports", object{"outcome": "open"}},
-			{"lift-hearings", "text", of("lift-plans") + "/hearings", object{"property_id": "none"}},
+			{"lift-hearings", "text", of("lift-plans") + "/page", object{"property_id": "none"}},
 		} {
 			s.correctRecord(of(c.kind), c.wrong).Code(422, "invalid_request")
 			s.correctRecord(of(c.kind), object{c.field: "改对的内容"}).Want(204)

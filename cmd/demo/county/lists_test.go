@@ -295,6 +295,7 @@ func TestPagesOfCasesMakeUpTheWholeListWhateverNarrowsIt(t *testing.T) {
 			h.Staff(model.RoleCommunity, street+"001"): "area_code = '520523002001'",
 			h.Staff(model.RoleStreet, apitest.Street):  "1 = 0",
 			water: `area_code LIKE '520523002%' AND (department_code = 'water'
+AND (danger <> '' OR status NOT IN ('submitted', 'accepted', 'refused', 'merged'))
 OR id IN (SELECT complaint_id FROM complaint_handlers))`,
 		}
 		var estate, other model.Estate
