@@ -83,6 +83,8 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 	if err != nil || status.Verified.Kind != "nightly" || countAudit(t, h, "%.back_up") != 2 {
 		t.Fatalf("%+v, %v", status, err)
 	}
+	var settingNames []string
+	apitest.Check(t, h.db.Read(t.Context()).Raw("SELECT name FROM settings").Scan(&settingNames).Error)
 	before := readHoldings(t, h, data)
 	if len(before.Files) < 2 || before.Tables["ballots"].Rows < 100 {
 		t.Fatalf("the office holds too little to tell: %v", before.Tables)
@@ -98,9 +100,10 @@ func TestTheRecoverySheetAloneBringsEverythingBack(t *testing.T) {
 				t.Fatal(said)
 			}
 			restored := openTestApp(t, func() time.Time { return now })
-			// The restore also notes the old server's settings, to compare them with this one's.
+			// The restore also notes the old server's settings, to compare them with this one's, and whom it replaces.
 			apitest.Check(t, store.Tx(t.Context(), restored.db, func(tx *gorm.DB) error {
-				return tx.Exec("DELETE FROM settings WHERE name LIKE 'restored.%'").Error
+				return tx.Exec(`DELETE FROM settings WHERE name LIKE 'restored.%'
+OR name LIKE 'backup.replaced.%' AND name NOT IN ?`, settingNames).Error
 			}))
 			after := readHoldings(t, restored, data)
 

@@ -98,6 +98,11 @@ func sealHeldVote(t *testing.T, h *app, id string) []byte {
 		t.Errorf("%s", report.Raw)
 	}
 	client.Get(street, path+"/result.pdf").Code(http.StatusConflict, "motion_not_closed")
+	checker := client.Staff(model.RoleStreet, apitest.Street)
+	unchecked := client.Get(street, path+"/papers").Want(http.StatusOK)
+	for i := range unchecked.Items("items") {
+		client.Post(checker, path+"/ballots/"+unchecked.Text("items", i, "voter_id")+"/confirm", nil).Want(http.StatusOK)
+	}
 	client.Post(street, path+"/close", nil).Want(http.StatusUnprocessableEntity)
 	sealed := client.Post(street, path+"/close", map[string]any{"reason": "无法补投"}).Want(http.StatusOK)
 	if sealed.Text("status") != "closed" || sealed.At("hold") != nil {
