@@ -61,8 +61,8 @@ var errRehearsal = errors.New("this server is a rehearsal, and may share its upl
 // refuseInRehearsal returns errRehearsal on a rehearsal (演练). The real server could not read uploads that a rehearsal
 // had encrypted with a new key.
 func refuseInRehearsal(ctx context.Context, db *store.DB, keys *vault.Vault) error {
-	stored, err := settings.Load(ctx, db, keys)
-	if err == nil && stored[settings.Rehearsal] != "" {
+	isRehearsal, err := settings.IsRehearsal(db.Read(ctx), keys)
+	if isRehearsal {
 		return errRehearsal
 	}
 	return err

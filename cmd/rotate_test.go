@@ -44,8 +44,9 @@ func TestAChangeOfTheKeySkipsAndListsDamagedValues(t *testing.T) {
 			exec("INSERT INTO scrutineers (motion_id, resident_id, name, named_by, named_at) VALUES ('m', ?, ?, 's', ?)",
 				id, name, h.startedAt)
 		}
-		wantSaid(t, rotate(), "scrutineers.name[m cut]", "scrutineers.name[m foreign]", "跳过的 2 处", "data.key.until-k3",
-			"已移除更早的密钥")
+		exec("INSERT INTO settings (name, content) VALUES ('damaged', ?)", names["cut"])
+		wantSaid(t, rotate(), "scrutineers.name[m cut]", "scrutineers.name[m foreign]", "settings.content[damaged]",
+			"跳过的 3 处", "data.key.until-k3", "已移除更早的密钥")
 		stored, err := store.ReadNames(h.db.Read(t.Context()), "SELECT resident_id, name FROM scrutineers")
 		apitest.Check(t, err)
 		for _, id := range []string{"a", "z"} {

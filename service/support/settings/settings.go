@@ -69,6 +69,12 @@ func SetRehearsal(tx *gorm.DB, keys *vault.Vault, isRehearsal bool) error {
 	return Save(tx, keys, map[string]string{Rehearsal: value})
 }
 
+// IsRehearsal reports whether this server is a rehearsal. It reads no other setting, so a damaged one does not stop it.
+func IsRehearsal(db *gorm.DB, keys *vault.Vault) (bool, error) {
+	stored, err := readSelected(db, keys, "SELECT name, content FROM settings WHERE name = ?", Rehearsal)
+	return stored[Rehearsal] != "", err
+}
+
 // Load returns all stored settings, decrypted.
 func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]string, error) {
 	return Read(db.Read(ctx), keys)
@@ -76,8 +82,12 @@ func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]stri
 
 // Read returns all stored settings, decrypted. Unlike Load, it can run inside a transaction.
 func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
+	return readSelected(db, keys, "SELECT name, content FROM settings")
+}
+
+func readSelected(db *gorm.DB, keys *vault.Vault, query string, args ...any) (map[string]string, error) {
 	var rows []struct{ Name, Content string }
-	if err := db.Raw("SELECT name, content FROM settings").Scan(&rows).Error; err != nil {
+	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the stored settings: %w", err)
 	}
 	values := make(map[string]string, len(rows))
