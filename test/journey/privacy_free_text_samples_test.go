@@ -18,6 +18,9 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	sendTextsAboutHomes,
 	sendTextsAboutLiftsAndMoney,
 	sendTextsOfCases,
+	sendTextsOfANeighbour,
+	sendTextsOfAnAnonymousPaper,
+	TestTheClerkEditsTheOutwardText,
 	TestAWaitingAnswerBecomesHerOwnWhenSheIsVerifiedInTime,
 	TestANumberVerifiesHerRequestHoweverItReachesTheList,
 	TestAWaitingRequestIsCompletedWithoutATry,
@@ -244,5 +247,19 @@ func sendTextsOfCases(t *testing.T) {
 		w.Staff(model.RoleStreet, nextStreet)
 		wantAccepted(w.Post(w.clerk, staffAPI+"complaints/"+id+"/transfer",
 			fields{"street_code": nextStreet, "text": privateText}))
+	})
+}
+
+func sendTextsOfANeighbour(t *testing.T) {
+	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
+		reportDrain(d).meToo(object{"text": privateText, "place": privateText, "contact": "phone", "phone": "19900000087"})
+	})
+}
+
+func sendTextsOfAnAnonymousPaper(t *testing.T) {
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstates(t, h, 3)
+		survey := e.askEstate(0, []object{{"code": "t", "type": "text", "label": "其他意见"}}, true)
+		wantAccepted(e.addPaper(survey, object{"t": privateText}))
 	})
 }
