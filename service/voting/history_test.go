@@ -2,6 +2,7 @@ package voting_test
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -94,6 +95,7 @@ var effects = []string{
 	"retract", "retract a checked paper", "retract one in conflict",
 	"sale", "sold, then corrected", "cancel",
 	"late paper", "late paper with its line", "line named", "line named after the check", "line struck",
+	"seal after open matters",
 }
 
 func tell(t *rapid.T, o *Office, took map[string]int) {
@@ -140,23 +142,88 @@ func tell(t *rapid.T, o *Office, took map[string]int) {
 	h.sealed()
 }
 
-// finish lets the clock seal. The clock leaves a poll whose forms wait or are declared and not typed, so the office
-// seals that by hand.
+// finish lets the clock seal. It leaves a vote whose papers wait or are logged and not typed. The office then finishes
+// each matter, and seals by hand.
 func (h *history) finish() *count.Tally {
 	tally := h.Finish()
-	typedFormsWait := slices.ContainsFunc(h.words(), func(w said) bool {
-		return w.unconfirmed && w.waits.reason != model.InvalidLate
-	})
-	formsWait := !h.Motion.IsOwnersVote() && (typedFormsWait || h.countUntyped(false) > 0 || h.countUntyped(true) > 0)
-	if isLeft := h.Reread().Stage == model.StagePublished; isLeft != formsWait {
-		h.t.Fatalf("left by the clock: %t; forms wait: %t", isLeft, formsWait)
+	isOpen := slices.ContainsFunc(h.words(), h.holdsUpSeal) || h.countUntyped() > 0
+	if isLeft := h.Reread().Stage == model.StagePublished; isLeft != isOpen {
+		h.t.Fatalf("left by the clock: %t; a matter is open: %t", isLeft, isOpen)
 	}
-	if !formsWait {
+	if !isOpen {
 		return tally
 	}
+	h.compare(tally)
 	_, err := h.Seal(h.Ctx, Street, h.Motion.ID, "不再等待")
+	h.Refuses(err, voting.ErrResultNotReady, "")
+	for i := range h.seats {
+		h.finishPapers(i)
+	}
+	h.writeOff()
+	_, err = h.Seal(h.Ctx, Street, h.Motion.ID, "都已办完")
 	h.Must(err)
+	h.took["seal after open matters"]++
 	return h.Count()
+}
+
+// holdsUpSeal reports whether the voter has a paper that could still count.
+func (h *history) holdsUpSeal(s said) bool {
+	if s.contested {
+		return false
+	}
+	cameLate := s.late != nil && s.waits == s.late && s.late.reason == model.InvalidLate
+	return s.unconfirmed && !cameLate || h.findWronglyLate(s) != nil
+}
+
+// findWronglyLate returns a poll's form that was entered as late before the close, if the home has no valid answer.
+func (h *history) findWronglyLate(s said) *act {
+	paper := cmp.Or(s.waits, s.stands)
+	hasAnswer := s.choice != "" && s.choice != vote.Invalid
+	if h.Motion.IsOwnersVote() || hasAnswer || paper == nil {
+		return nil
+	}
+	if paper.reason != model.InvalidLate || !paper.typedAt.Before(h.Motion.ClosesAt) {
+		return nil
+	}
+	return paper
+}
+
+// finishPapers checks a voter's waiting paper. It retracts one that is wrongly late or has no line in the receipt log,
+// unless the owner has chosen it.
+func (h *history) finishPapers(i int) {
+	at := h.seats[i].homes[0]
+	for now := comesTo(h.seats[i].acts, h.double); h.holdsUpSeal(now); now = comesTo(h.seats[i].acts, h.double) {
+		paper := cmp.Or(now.late, h.findWronglyLate(now))
+		isChosen := func(a act) bool { return a.what == "take" && a.on == paper.version }
+		switch {
+		case paper == nil || now.waits != now.late && h.findWronglyLate(now) == nil:
+			h.seconded(i, at)
+		case slices.ContainsFunc(h.seats[i].acts, isChosen):
+			h.enterAsLate(i, at)
+		default:
+			_, err := h.Ballots.RetractPaper(h.Ctx, Street, h.Motion.ID, h.Voters[at], "不能计入")
+			h.Must(err)
+			h.retracted(i, *paper)
+		}
+	}
+}
+
+func (h *history) enterAsLate(i int, at string) {
+	h.Enter(at, vote.Invalid, Invalid(model.InvalidLate), Because("逾期收到"))
+	h.acted("late paper", i, act{owner: true, choice: vote.Invalid, reason: model.InvalidLate, typist: Clerk,
+		typedAt: h.Time.Now(), version: h.Voter(at).Version, unlogged: true})
+}
+
+// writeOff writes off the logged papers that are not typed.
+func (h *history) writeOff() {
+	untyped := h.countUntyped()
+	if untyped == 0 {
+		return
+	}
+	m, err := h.Ballots.WriteOff(h.Ctx, Clerk, h.Motion.ID, untyped, "找不到了")
+	h.Must(err)
+	_, err = h.Ballots.ConfirmWriteOff(h.Ctx, Colleague, h.Motion.ID, m.WriteOffs[0].ID)
+	h.Must(err)
 }
 
 // cancelled ends the vote without a result: nothing more is taken, what came in
@@ -613,12 +680,16 @@ func (h *history) retract() {
 		if now.disputed {
 			h.took["retract one in conflict"]++
 		}
-		// An entry of the same paper from before it had its line goes with it.
-		for gone := &acts[last]; gone != nil && gone.same(acts[last]); gone = comesTo(h.seats[i].acts, h.double).late {
-			h.seats[i].acts = slices.DeleteFunc(slices.Clone(h.seats[i].acts), func(a act) bool {
-				return a.version == gone.version || a.on == gone.version
-			})
-		}
+		h.retracted(i, acts[last])
+	}
+}
+
+// retracted forgets a paper and what was said on it. An entry of the same paper from before it had its line goes too.
+func (h *history) retracted(i int, paper act) {
+	for gone := &paper; gone != nil && gone.same(paper); gone = comesTo(h.seats[i].acts, h.double).late {
+		h.seats[i].acts = slices.DeleteFunc(slices.Clone(h.seats[i].acts), func(a act) bool {
+			return a.version == gone.version || a.on == gone.version
+		})
 	}
 }
 
@@ -652,7 +723,9 @@ func (h *history) phone() {
 		h.Refuses(err, refusal, "")
 		return
 	}
-	if tenant && now.owner && now.choice != "" && now.choice != vote.Invalid {
+	ownerStands := now.owner && now.choice != "" && now.choice != vote.Invalid
+	ownerWaits := now.waits != nil && now.waits.choice != vote.Invalid
+	if tenant && (ownerStands || ownerWaits) {
 		h.Refuses(err, ballot.ErrOwnerHasAnswered, "")
 		return
 	}
@@ -685,9 +758,8 @@ func (h *history) enters(i int, at, effect string, p ballot.Paper) {
 	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
 	before, now := h.Voter(at).Version, comesTo(h.seats[i].acts, h.double)
 	a := act{owner: true, agent: p.Channel == vote.Proxy, proxy: p.RepresentationID != "", choice: p.Choice,
-		reason: p.InvalidReason, typist: who}
+		reason: p.InvalidReason, typist: who, typedAt: h.Time.Now()}
 	if !h.Time.Now().Before(h.Motion.ClosesAt) {
-		a.afterClose = true
 		effect = h.rests(i, &p, &a)
 	} else if len(h.log) > 0 && rapid.Bool().Draw(h.t, "with a line") {
 		p.ReceiptID = rapid.SampledFrom(h.log).Draw(h.t, "line").id

@@ -2,6 +2,7 @@ package voting_test
 
 import (
 	"slices"
+	"time"
 
 	"pgregory.net/rapid"
 
@@ -12,11 +13,11 @@ import (
 
 // receipt is a line of the receipt log, as a second calculation needs it.
 type receipt struct {
-	id         string
-	sheets     int
-	proves     bool // noted before the close, or by two
-	struck     bool
-	afterClose bool
+	id     string
+	sheets int
+	proves bool // noted before the close, or by two
+	struck bool
+	from   time.Time // its papers are typed from then on
 }
 
 // receives notes that papers came in, before the close or after it.
@@ -25,7 +26,7 @@ func (h *history) receives() {
 	if late {
 		received = h.Motion.ClosesAt.Add(-Millisecond)
 	}
-	r := receipt{sheets: rapid.IntRange(1, 2).Draw(h.t, "sheets"), afterClose: late}
+	r := receipt{sheets: rapid.IntRange(1, 2).Draw(h.t, "sheets"), from: h.Time.Now()}
 	names := []string{"甲某", "乙某"}[:rapid.IntRange(1, 2).Draw(h.t, "collectors")]
 	line, err := h.Ballots.LogReceipt(h.Ctx, Clerk, ballot.NewReceipt{
 		MotionID: h.Motion.ID, Way: "box", Place: "门厅", Sheets: r.sheets, Collectors: names, ReceivedAt: received,
@@ -35,20 +36,24 @@ func (h *history) receives() {
 	h.log = append(h.log, r)
 }
 
-// countUntyped returns the declared forms less the voters whose form is typed, in all or only since the close.
-func (h *history) countUntyped(sinceClose bool) (untyped int) {
-	for _, r := range h.log {
-		if !r.struck && (r.afterClose || !sinceClose) {
-			untyped += r.sheets
+// countUntyped returns the largest lack, since any line came in, of the sheets logged against the voters typed.
+func (h *history) countUntyped() (untyped int) {
+	for _, since := range h.log {
+		lack := 0
+		for _, r := range h.log {
+			if !r.struck && !r.from.Before(since.from) {
+				lack += r.sheets
+			}
 		}
-	}
-	isTyped := func(a act) bool {
-		return a.version > 0 && a.reason != model.InvalidLate && (a.afterClose || !sinceClose)
-	}
-	for _, s := range slices.Concat(h.seats, h.gone) {
-		if slices.ContainsFunc(s.acts, isTyped) {
-			untyped--
+		isTyped := func(a act) bool {
+			return a.version > 0 && a.reason != model.InvalidLate && !a.typedAt.Before(since.from)
 		}
+		for _, s := range slices.Concat(h.seats, h.gone) {
+			if slices.ContainsFunc(s.acts, isTyped) {
+				lack--
+			}
+		}
+		untyped = max(untyped, lack)
 	}
 	return untyped
 }

@@ -6,6 +6,7 @@ import (
 	"math/big"
 	"slices"
 	"strings"
+	"time"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -34,8 +35,8 @@ type act struct {
 	receipt     string // the line of the receipt log that a late paper rests on
 	sheetOf     string // the line that a paper named before the close
 	unlogged    bool   // a late paper without one
-	afterClose  bool   // a paper that was typed after the close
-	checked     bool   // a paper whose second check was given before its line was named
+	typedAt     time.Time
+	checked     bool // a paper whose second check was given before its line was named
 }
 
 // said is what a voter's acts come to.
@@ -50,6 +51,7 @@ type said struct {
 	proxy                 bool // a representative's stands
 	contested, settled    bool // among co-owners
 
+	stands  *act // the ballot behind choice
 	waits   *act // the paper behind unconfirmed
 	late    *act // the one without its line of the receipt log
 	differs int  // the version of the paper in dispute with the phone
@@ -88,15 +90,16 @@ func comesTo(acts []act, double bool) said {
 		case a.unlogged:
 			late = &a
 		case a.word:
-			marks, waiting, s.raised = append(marks, *waiting), nil, false
+			marks, waiting, s.raised = withPaper(marks, *waiting), nil, false
 		case a.phone:
 			marks, s.raised = append(marks, a), false
 		case !double || a.checked:
-			marks, waiting, late, s.raised = append(marks, a), nil, nil, false
+			marks, waiting, late, s.raised = withPaper(marks, a), nil, nil, false
 		default:
 			waiting, late = &a, nil
 			phone := upToThePhone(marks)
-			s.raised = len(phone) > 0 && a.choice != vote.Invalid && a.choice != phone[len(phone)-1].choice
+			s.raised = len(phone) > 0 && phone[len(phone)-1].owner && a.choice != vote.Invalid &&
+				a.choice != phone[len(phone)-1].choice
 			if s.raised { // it takes the place of a paper that was in dispute
 				marks = phone
 			}
@@ -116,6 +119,7 @@ func comesTo(acts []act, double bool) said {
 	}
 	s.choice, s.reason, s.owner, s.agent, s.proxy = stands.choice, stands.reason, stands.owner, stands.agent, stands.proxy
 	s.phone = stands.phone
+	s.stands = &stands
 	s.disputed = s.raised || stands.phone && !latest.phone && latest.choice != vote.Invalid &&
 		latest.choice != stands.choice
 	switch {
@@ -129,6 +133,15 @@ func comesTo(acts []act, double bool) said {
 		s.proxy = false
 	}
 	return s
+}
+
+// withPaper adds an owner's paper that takes effect. A valid one replaces a tenant's ballot from the phone.
+func withPaper(marks []act, paper act) []act {
+	phone := upToThePhone(marks)
+	if len(phone) > 0 && !phone[len(phone)-1].owner && paper.choice != vote.Invalid {
+		return []act{paper}
+	}
+	return append(marks, paper)
 }
 
 // upToThePhone leaves out the papers since the last ballot from a phone, and

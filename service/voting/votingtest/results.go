@@ -164,14 +164,7 @@ func (b *Meeting) Recompose() evidence.Sealed {
 	b.Must(b.Store.Read(b.Ctx).Where("motion_id = ?", b.Motion.ID).Find(&rows).Error)
 	var lines []evidence.BallotLine
 	for _, r := range rows {
-		v := evidence.Version{
-			MotionID: r.MotionID, Ref: refs[r.VoterID], Version: r.Version, Channel: r.Channel, Choice: r.Choice, Items: r.Items,
-			CommentDigest: r.CommentDigest, InvalidReason: r.InvalidReason, SignedOn: r.SignedOn, ReceivedAt: r.ReceivedAt,
-			CastAt: r.CastAt, Relation: r.Relation, Proof: r.Proof, DoubleCheck: r.DoubleCheck, Confirms: r.Confirms,
-			Word:     r.Word,
-			Standing: r.Standing, Area: evidence.Area(r.Area), Salt: r.Salt,
-			Receipt: r.ReceiptID, Unlogged: r.Unlogged,
-		}
+		v := ballot.VersionOf(&r, refs[r.VoterID])
 		if v.Digest() != r.Digest {
 			b.T.Fatalf("version %d of %s has another digest than was recorded", r.Version, r.VoterID)
 		}
