@@ -31,13 +31,10 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 	if len(f.EstateIDs) > 0 {
 		rows = slices.DeleteFunc(rows, func(row *BoardRow) bool { return !slices.Contains(f.EstateIDs, row.EstateID) })
 	}
-	for some := range slices.Chunk(rows, waysAtOnce) {
-		if err := s.addEstateWays(ctx, caller, some); err != nil {
-			return nil, err
-		}
-		if err := s.addDoubted(ctx, some); err != nil {
-			return nil, err
-		}
+	err = capacity.RunBoth(func() error { return s.addStages(ctx, caller, rows) },
+		func() error { return s.addLiftMoney(ctx, f.Area.Code, rows) })
+	if err != nil {
+		return nil, err
 	}
 	rows = board.selectZone(rows, f.Zone)
 	err = capacity.RunBoth(func() error { return s.addConsents(ctx, rows) },
@@ -50,16 +47,25 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 	}
 	board.selectPage(slices.Clone(rows), f) // the fields loaded below do not affect the order
 	err = capacity.RunBoth(func() error { return s.addPageDetails(ctx, caller, f.Area.Code, board.Rows) },
-		func() error { return s.addLiftMoney(ctx, f.Area.Code, rows) })
-	if err != nil {
-		return nil, err
-	}
-	err = capacity.RunBoth(func() error { return s.addRates(ctx, board.Rows) },
 		func() error { return s.addCollected(ctx, rows) })
 	if err != nil {
 		return nil, err
 	}
-	return board, s.addSummary(ctx, board, rows)
+	return board, capacity.RunBoth(func() error { return s.addRates(ctx, board.Rows) },
+		func() error { return s.addSummary(ctx, board, rows) })
+}
+
+// addStages adds each estate's stage, next step and doubted vote.
+func (s *Service) addStages(ctx context.Context, caller model.Caller, rows []*BoardRow) error {
+	for some := range slices.Chunk(rows, waysAtOnce) {
+		if err := s.addEstateWays(ctx, caller, some); err != nil {
+			return err
+		}
+		if err := s.addDoubted(ctx, some); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Service) addPageDetails(ctx context.Context, caller model.Caller, area string, page []*BoardRow) error {

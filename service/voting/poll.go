@@ -20,10 +20,12 @@ import (
 // on hold (暂缓封存).
 var ErrQuorumReached = fault.New(fault.Conflict, "motion_not_open", "意愿征询已截止，参与已达到比例，不能再延长，请出结果")
 
-const turnoutsOfPolls = `SELECT m.id AS motion_id, COUNT(v.id) AS voters,
-COUNT(CASE WHEN v.choice IN ('agree', 'oppose', 'abstain') THEN 1 END) AS heads,
+// turnoutsOfPolls counts the heads from an index alone. That index lacks version, so has_ballots stops early.
+const turnoutsOfPolls = `SELECT m.id AS motion_id,
+EXISTS (SELECT 1 FROM roll_voters v WHERE v.motion_id = m.id AND v.version > 0) AS has_ballots,
+(SELECT COUNT(*) FROM roll_voters v WHERE v.motion_id = m.id AND v.choice IN ('agree', 'oppose', 'abstain')) AS heads,
 (SELECT COUNT(*) FROM waiting_answers w WHERE w.motion_id = m.id AND w.state = 'waiting') AS waiting
-FROM motions m LEFT JOIN roll_voters v ON v.motion_id = m.id AND v.version > 0 WHERE m.id IN ? GROUP BY m.id`
+FROM motions m WHERE m.id IN ?`
 
 // ReadPollTurnouts returns the turnout of each published, unsealed willingness poll among motions, keyed by id.
 func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
@@ -36,8 +38,9 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 	}
 	ids := motion.ListIDs(polls)
 	var rows []struct {
-		MotionID               string
-		Voters, Heads, Waiting int64
+		MotionID       string
+		HasBallots     bool
+		Heads, Waiting int64
 	}
 	if err := db.Raw(turnoutsOfPolls, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
@@ -50,7 +53,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 	for _, row := range rows {
 		m := polls[slices.Index(ids, row.MotionID)]
 		totals := vote.Totals{Roll: vote.Count{Heads: m.RollHeads}, Abstain: vote.Count{Heads: row.Heads}}
-		turnouts[m.ID] = way.Turnout{HasBallots: row.Voters+row.Waiting > 0, Waiting: row.Waiting,
+		turnouts[m.ID] = way.Turnout{HasBallots: row.HasBallots || row.Waiting > 0, Waiting: row.Waiting,
 			Lacking: m.Rule().Attendance(totals).Shortfall.QuorumHeads, Matters: matters[m.ID]}
 	}
 	return turnouts, nil
