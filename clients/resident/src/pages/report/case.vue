@@ -41,7 +41,7 @@ const verdict = ref<Verdict>()
 const why = ref('')
 const lacksPhone = ref(false) // the report went without the number that she meant to leave
 const reopened = ref<Case>() // as a danger
-const { data, failed, show } = useQuery(() => 'case.' + id.value, load)
+const { data, failed, refresh, show } = useQuery(() => 'case.' + id.value, load)
 const ownId = computed<string>(() => data.value?.id ?? id.value)
 const events = computed(() => (data.value ? eventsOf(data.value) : []))
 const question = computed(() => data.value && questionOf(data.value))
@@ -96,7 +96,7 @@ onPageLoad((q) => {
 })
 watch(open, (is) => is && learnNews())
 // Another reporter may have reopened the case while the question was on her screen.
-watch([refusedCode, () => unresolved.refusedCode], (codes) => codes.includes('step_not_allowed') && show())
+watch([refusedCode, () => unresolved.refusedCode], (codes) => codes.includes('step_not_allowed') && refresh())
 watch(ownId, () => (why.value = readStored<string>('draft.' + unresolvedName()) ?? ''))
 watch(why, (draft) => (draft ? writeStored('draft.' + unresolvedName(), draft) : removeStored('draft.' + unresolvedName())))
 
