@@ -42,6 +42,7 @@ import type { Answers } from '../../words/form'
 import { sayAddress, withPlace } from '../../words/homes'
 import {
   ballotOf, ballotToAsk, beforeResult, casterOf, choices, choiceWord, countedOf, formAnswersOf, formOf, homesOf, isOwnPaper, isToCast, sayDoorList, sayDoubt, stateOf, type Choice,
+  type Motion,
 } from '../../words/motion'
 import { phrases, shortTitle, splitClauses } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
@@ -83,7 +84,7 @@ const shows = computed(() => {
 })
 const offer = useOtherHomes()
 watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // nothing stands before the ballot
-const words = computed(() => choices.flatMap((c) => [c.label, c.note ?? '']).filter(Boolean))
+const words = computed(() => choices.flatMap((c) => [c.label, isScheme.value ? '' : (c.note ?? '')]).filter(Boolean))
 const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，${requestId.value ? '社区核对前' : '之前'}可以改`)
 // A scheme's ballot has its facts where other ballots have the deadline, and a line in the foot says what 弃权 means.
 const isScheme = computed(() => motion.value?.subject === 'scheme' && !isPoll(motion.value))
@@ -148,6 +149,16 @@ const headline = computed(() => motion.value && (isAssembly(motion.value) ? sayA
 const link = computed(() => address('door/index', { scene: 'm:' + id.value }))
 onShareAppMessage(() => shareCard(withPlace(motion.value?.scope.label, headline.value), link.value))
 
+/** listFacts is what stands between the question and its answers, in the order of sight. */
+function listFacts(vote: Motion): string[] {
+  if (isPoll(vote)) return [sayAbout(vote), deadline.value, sayDoorList(vote)]
+  const terms = vote.scheme_terms?.flatMap((term) => [`${term.name}，${term.value}`, term.note ?? ''])
+  const about = terms ? [...terms, vote.replaces_text ?? ''] : [sayAbout(vote)]
+  if (!isScheme.value) return [deadline.value, ...about, sayDoorList(vote)]
+  const foot = slow.value || refused.value ? '' : footLine.value
+  return [...about, sayDoorList(vote), large.value ? deadline.value : '', foot]
+}
+
 function keep(answers: Answers, ticked: string[]) {
   keepBallotDraft(name(), { answers, ticked })
   learnNews()
@@ -177,7 +188,7 @@ function goOn() {
     title="投票"
     :who="helps || !ballot.area_m2 || isPoll(motion) || isScheme ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
-    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), ...(isPoll(motion) ? [sayAbout(motion), deadline] : [deadline, sayAbout(motion)]), sayDoorList(motion), ...(slow ? [] : words), button]"
+    :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), ...listFacts(motion), ...(slow ? [] : words), button]"
   >
     <view :class="['ask', 'phrased', isScheme ? 'above-terms' : '']">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
@@ -245,8 +256,8 @@ function goOn() {
     :place="motion.scope.label"
     :waits="!!request"
     :questions="form"
-    :first-note="sayLater(motion)"
-    :first-hint="[sayDoubt(ballot), sayGist(motion), sayLifts(ballot.lift_plans), sayDoorList(motion)].filter(Boolean).join(' ')"
+    :first-note="(large ? sayDoorList(motion) : '') + sayLater(motion)"
+    :first-hint="[sayDoubt(ballot), sayGist(motion), sayLifts(ballot.lift_plans), large ? '' : sayDoorList(motion)].filter(Boolean).join(' ')"
     :begun="changing && !ballot.doubt ? { answers: formAnswersOf(ballot, matter?.given?.items), ticked: form.map((q) => q.code) } : readBallotDraft(name())"
     :until="endDay(motion.closes_at)"
     :running="running"
