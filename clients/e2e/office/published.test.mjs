@@ -52,6 +52,7 @@ test('on 26 December a start moved from 11 to 18 January stays in the next year'
   await dialog.getByRole('button', { name: '延长', exact: true }).click()
   await dialog.waitFor({ state: 'detached' })
   assert.equal((await call(token, 'GET', path)).closes_at, `${NEXT}-01-28T18:00:00+08:00`)
+  await page.getByText(/已延长到.*1月28日.*请张贴新的公告/).waitFor()
   await call(token, 'POST', path + '/cancel', { reason: '演练' })
 })
 

@@ -24,7 +24,7 @@ const props = defineProps<{
   hasWarnings: boolean
   isOpened: boolean
 }>()
-defineEmits<{ open: []; extended: []; changed: [] }>()
+defineEmits<{ open: []; changed: [] }>()
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const isWaiting = computed(() => isSealWaiting(props.motion))
 const isSealed = computed(() => props.motion.status === 'closed')
@@ -62,7 +62,7 @@ const wayIn = computed((): string => {
     :number="number"
     @changed="$emit('changed')"
   >
-    <PollExtension v-if="mayExtend" :motion="motion" :tally="tally" is-quiet @extended="$emit('extended')" />
+    <PollExtension v-if="mayExtend" :motion="motion" :tally="tally" is-quiet @extended="$emit('changed')" />
   </NotReadyCard>
   <StepCard v-else :number="number" v-bind="heading" :is-opened="isOpened && (isSealed || mayEnd)">
     <template v-if="wayIn && !isOpened" #aside>
@@ -81,7 +81,7 @@ const wayIn = computed((): string => {
       :tally="tally"
       :totals="totals"
       :has-warnings="hasWarnings"
-      @extended="$emit('extended')"
+      @extended="$emit('changed')"
       @changed="$emit('changed')"
     />
     <template #foot>

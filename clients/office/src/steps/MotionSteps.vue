@@ -133,16 +133,24 @@ watch(
   },
   { flush: 'sync' },
 )
+// The posted notice names the former close, however the vote was extended.
+watch(
+  () => Date.parse(props.motion.closes_at),
+  (close, former) => {
+    if (close <= former) return
+    chosen.value = undefined
+    isExtended.value = true
+  },
+)
 
 function choose(step?: Step): void {
   chosen.value = step
   isExtended.value = false
 }
 
-async function showStep(step?: Step, extended = false): Promise<void> {
+async function showStep(step?: Step): Promise<void> {
   await reload()
-  chosen.value = step
-  isExtended.value = extended
+  choose(step)
 }
 
 async function pickDoor(home: Schema['DoorsHome']): Promise<void> {
@@ -218,7 +226,6 @@ onAskedForm(['enter_scans'], () => void openScans())
         :has-warnings="warnings.length > 0"
         :is-opened="opened === 'seal'"
         @open="showStep('seal')"
-        @extended="showStep(undefined, true)"
         @changed="reload"
       >
         <UnguardedPapers
