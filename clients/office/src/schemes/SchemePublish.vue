@@ -44,7 +44,7 @@ async function publish() {
     <ActionNote class="w" :refused="terms.failed.value ?? end.failed.value" />
     <div class="w content" tabindex="0" role="group" aria-label="发布内容">
       <b>{{ scheme.publicity?.title }}</b>
-      <p>{{ scheme.publicity?.text.replace(/\n+/g, '\n') }}</p>
+      <p>{{ scheme.publicity?.text.replace(/\n+(# )?/g, '\n') }}</p>
     </div>
     <p class="w hint">这一版公布后不再更改；要改，须编制新版本并重新公示。</p>
   </FormDialog>
