@@ -76,6 +76,16 @@ test('a community checks papers, hears the owners, reads what others will see, a
     await page.waitForFunction((before) => document.querySelectorAll('form.row').length < before, left)
   })
 
+  await open('公示异议待处理', '提出')
+  const objections = page.locator('.objection form')
+  await objections.first().waitFor()
+  for (let left = await objections.count(); left > 0; left--) {
+    await objections.first().getByLabel('办理状态').selectOption({ label: '已解决' })
+    await objections.first().getByLabel('答复内容').fill('车位改到北侧')
+    await objections.first().getByRole('button', { name: '保存' }).click()
+    await page.waitForFunction((before) => document.querySelectorAll('.objection form').length < before, left)
+  }
+
   // Only the doors are left: works that are under way are no task.
   assert.deepEqual((await call(token, 'GET', '/todo')).items.map(({ code }) => code), ['doors'])
   await page.goto(BASE + '/office/#/today')

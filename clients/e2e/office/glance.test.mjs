@@ -36,6 +36,7 @@ test('consent is seen at a glance, and the result is one page', async () => {
   await page.locator(`.crumb a[href$="/estates/${estate.id}"]`).waitFor()
   await openMenu(page, '打印')
   assert.match(await download(page, '打印结果公告'), /表决结果：通过[^]*盖章处[^]*第1页\/共1页\s*$/)
+  await openMenu(page, '更多')
   assert.match(await download(page, '下载公告附件'), /全部投完/)
 
   const asked = page.waitForResponse('**/staff/todo')
