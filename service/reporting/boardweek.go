@@ -31,7 +31,7 @@ var weekQueries = []string{
 WHERE m.area_code BETWEEN @area AND (m.stage = 'published' OR m.sealed_at >= @from) AND b.cast_at >= @from
 GROUP BY m.id`,
 	`SELECT purpose_id AS id, kind, SUM(amount) AS amount FROM vouchers WHERE area_code BETWEEN @area
-AND stage IN ('booked', 'reversed') AND checked_at >= @from GROUP BY purpose_id, kind`,
+AND stage IN ('booked', 'reversed') AND source <> 'in_kind' AND checked_at >= @from GROUP BY purpose_id, kind`,
 	`SELECT estate_id AS id, 'filed' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
 AND filed_at >= @from GROUP BY estate_id`,
 	`SELECT p.id, 'works' AS kind, p.works_done AS amount FROM projects p WHERE p.area_code BETWEEN @area

@@ -173,7 +173,7 @@ func TestAGiftAndACollectionAreTwoNamedSums(t *testing.T) {
 		c.Get(c.owners[2], "/api/v1/estates/"+c.estateID+"/funds").Has(both...)
 		for _, name := range []string{"ledger.pdf", "pledges.pdf"} {
 			paper := c.readLedgerPaper(t, name)
-			if !strings.Contains(paper, "到账300.00元") || !strings.Contains(paper, "居民自愿出资：已收到500.00元") {
+			if !strings.Contains(paper, "已交300.00元") || !strings.Contains(paper, "居民自愿出资：已收到500.00元") {
 				t.Errorf("%s: %s", name, paper)
 			}
 		}

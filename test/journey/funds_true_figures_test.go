@@ -36,6 +36,8 @@ func TestLabourIsInNoBalanceOfMoney(t *testing.T) {
 		for _, path := range []string{c.inLedger("ledger.pdf"), staffAPI + "ledger.pdf"} {
 			wantPrinted(t, c.Get(c.clerk, path), note, "合计1,682.000.000.001,682.00", "合计1,682.000.001,682.00")
 		}
+		wantPrinted(t, c.Get(c.clerk, c.inLedger("ledger.pdf")), "已交2,308.00元")
+		c.wantBoardCells("小区", "近七天变化", "到账 1,682.00 元")
 		notice := c.Post(c.clerk, staffAPI+"ledger/publish", object{"purpose": object{"type": "estate", "id": c.estateID}}).Want(200)
 		c.Get(c.clerk, staffAPI+"notices/"+notice.Text("notice_id")).Has(note).Lacks("| 626.00")
 	})

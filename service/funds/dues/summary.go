@@ -73,6 +73,6 @@ func (v *Summary) describeTarget() string {
 // DescribeProgress returns a Chinese description of a collection's progress for staff, with exact figures.
 func (v *Summary) DescribeProgress() string {
 	p := v.Progress
-	return fmt.Sprintf("应出%s元，到账%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,
+	return fmt.Sprintf("应出%s元，已交%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,
 		quantity.BasisPoints(p.Share()).String(), p.HomesAsked, p.HomesPaid, v.describeTarget())
 }
