@@ -106,3 +106,16 @@ func TestANewDatabaseKeepsThePassphraseOfEarlierBackups(t *testing.T) {
 		t.Error(said)
 	}
 }
+
+func TestAnEnsuredPassphraseLeavesNoWarningBeforeTheFirstBackup(t *testing.T) {
+	_, command := install(t, "development")
+	h := openInstalled(t)
+	createAdministrator(t, command)
+	for range 2 {
+		apitest.Check(t, h.System.Backups.EnsurePassphrase(t.Context()))
+	}
+	status, err := h.System.Backups.ReadStatus(t.Context())
+	if err != nil || !status.HasPassphrase || status.Warning != "" || len(status.Recent) > 0 {
+		t.Errorf("%+v, %v", status, err)
+	}
+}

@@ -32,6 +32,10 @@ func (h *app) runServices(ctx context.Context, web *webServer) {
 	var backups sync.WaitGroup
 	defer backups.Wait()
 	first := h.Server
+	// Otherwise the first alarm check races the backup job, and reports that there is no passphrase.
+	if err := first.System.Backups.EnsurePassphrase(ctx); err != nil {
+		slog.ErrorContext(ctx, "no backup passphrase was generated", "error", err)
+	}
 	backups.Go(func() { first.RunBackups(ctx) }) // this job reads its own settings, and a reload must not interrupt it
 	for ctx.Err() == nil {
 		services := h.Server

@@ -31,6 +31,15 @@ const (
 	generatedWorkFactor = 10
 )
 
+// EnsurePassphrase generates a passphrase where RunDue would, but makes no backup.
+func (s *Service) EnsurePassphrase(ctx context.Context) error {
+	folder, stored, err := s.readSettings(ctx)
+	if err != nil || folder == "" || stored[publicSetting] != "" {
+		return err
+	}
+	return s.autostart(ctx, stored)
+}
+
 // autostart turns automatic backups on in an installation that has accounts but no backup passphrase, because it was
 // set up by command. It generates the passphrase. The next call of RunDue then makes the first backup.
 func (s *Service) autostart(ctx context.Context, stored map[string]string) error {
