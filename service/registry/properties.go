@@ -120,7 +120,7 @@ func (s *Service) Doors(ctx context.Context, h HomeFilter) (page DoorPage, _ err
 			NoDocuments bool
 		}
 		from, args := h.buildFrom(s.DB, "?", h.EstateID)
-		query := "SELECT " + doorColumns + ", " + noDocuments + from + " ORDER BY " + walkingOrder + " LIMIT ?"
+		query := store.SelectInOrder + doorColumns + ", " + noDocuments + from + " ORDER BY " + walkingOrder + " LIMIT ?"
 		if err := db.Raw(query, slices.Concat([]any{h.EstateID}, args, []any{h.Limit + 1})...).Scan(&rows).Error; err != nil {
 			return page, fmt.Errorf("list the homes of a stairwell: %w", err)
 		}
