@@ -113,8 +113,8 @@ func (d *runningStep) chooseLead(category model.Category) ([]string, error) {
 // insertHandlers replaces the case's handler rows with one for the lead department and one for each co-handler.
 func (d *runningStep) insertHandlers(helpers []string) error {
 	c := d.c
-	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", c.ID).Error; err != nil {
-		return fmt.Errorf("end the parts of case %s: %w", c.ID, err)
+	if err := d.deleteHandlers(); err != nil {
+		return err
 	}
 	parts := []model.ComplaintHandler{{ComplaintID: c.ID, DepartmentCode: c.DepartmentCode, Round: c.Round, LeadPart: true,
 		State: model.PartAssigned, At: d.at}}
@@ -126,6 +126,13 @@ func (d *runningStep) insertHandlers(helpers []string) error {
 	}
 	if err := d.tx.Create(&parts).Error; err != nil {
 		return fmt.Errorf("assign case %s: %w", c.ID, err)
+	}
+	return nil
+}
+
+func (d *runningStep) deleteHandlers() error {
+	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", d.c.ID).Error; err != nil {
+		return fmt.Errorf("end the parts of case %s: %w", d.c.ID, err)
 	}
 	return nil
 }

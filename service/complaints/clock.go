@@ -97,22 +97,15 @@ func (s *Service) Recompute(_ context.Context, tx *gorm.DB, cal term.Calendar) e
 	}
 	for i := range rows {
 		c := &rows[i]
-		was, provisional, alerts := c.DueAt, c.Provisional, c.Alerts
+		was, provisional := c.DueAt, c.Provisional
 		acceptBy := c.AcceptDueAt
 		if err := moveMergedDeadline(tx, c, cal); err != nil {
 			return err
 		}
-		setDeadlines(c, cal)
-		if c.DueAt.Equal(was) {
-			if c.Alerts = alerts; c.Provisional == provisional && c.AcceptDueAt.Equal(acceptBy) {
-				continue
-			}
-			scheduleNextCheck(c, cal)
+		renewTerm(c, s.Now(), cal)
+		if c.DueAt.Equal(was) && c.Provisional == provisional && c.AcceptDueAt.Equal(acceptBy) {
+			continue
 		}
-		if c.Promise != "" {
-			c.Promise = describeTerm(c)
-		}
-		c.UpdatedAt = s.Now()
 		if err := s.updateCase(tx, c); err != nil {
 			return err
 		}

@@ -51,14 +51,9 @@ func (s *Service) mayUnmerge(db *gorm.DB, caller model.Caller, chain mergeChain)
 	if err != nil {
 		return false, err
 	}
-	var mergedBy string
-	for i := range history {
-		if history[i].Step == complaint.Merge {
-			mergedBy = history[i].ActorName
-		}
-	}
+	merge := findLastStep(history, complaint.Merge)
 	host := chain.handled()
-	if mergedBy != office || !caller.Covers(host.AreaCode) {
+	if merge == nil || merge.ActorName != office || !caller.Covers(host.AreaCode) {
 		return false, nil
 	}
 	if !host.Status.Open() {

@@ -39,14 +39,11 @@ func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
 	}
 	concerns := make([]model.LiftConcern, len(rows))
 	for i := range rows {
-		handled := &rows[i]
-		for handled.Status == complaint.Merged {
-			id := handled.MergedInto
-			if handled, err = store.One[model.Complaint](db, "case "+id, caseByID, id); err != nil {
-				return nil, err
-			}
+		chain, err := loadChain(db, &rows[i], readCase)
+		if err != nil {
+			return nil, err
 		}
-		concerns[i] = newConcern(&rows[i], handled)
+		concerns[i] = newConcern(&rows[i], chain.handled())
 	}
 	slices.SortStableFunc(concerns, func(a, b model.LiftConcern) int { return a.DueAt.Compare(b.DueAt) })
 	return concerns, nil

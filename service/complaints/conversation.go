@@ -116,11 +116,9 @@ func (d *runningStep) addStaffMessage() error {
 	if err := d.saveMessage(); err != nil {
 		return err
 	}
-	const headline = "您反映的事有留言，请看一看"
-	return messages.Send(d.tx, []string{c.ResidentID}, messages.Notification{
-		Kind: "complaint", AboutType: "complaint", AboutID: c.ID, Asks: true, PushText: headline,
-		Text: headline + "\n" + d.step.ActorName + "给您留了话，编号" + c.Number + "。",
-	}, d.at)
+	n := newCaseNotification(c, "您反映的事有留言，请看一看", d.step.ActorName+"给您留了话，编号"+c.Number+"。")
+	n.Asks = true
+	return messages.Send(d.tx, []string{c.ResidentID}, n, d.at)
 }
 
 func (d *runningStep) addResidentMessage(m Message) error {

@@ -110,16 +110,7 @@ func (s *Service) applyCorrection(tx *gorm.DB, caller model.Caller, before, c *m
 	if err := s.notifyOfficeOfCorrection(tx, before, c, text); err != nil || !made.Has("estate_id", "place") {
 		return err
 	}
-	residents, err := neighboursOf(tx, before, c.UpdatedAt)
-	if err != nil {
-		return err
-	}
-	if c.ResidentID != "" {
-		residents = append(residents, c.ResidentID)
-	}
-	const headline = "您反映的事，登记的地点改了"
-	return messages.Send(tx, residents, messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID,
-		PushText: headline, Text: headline + "\n编号" + c.Number + "。" + text}, c.UpdatedAt)
+	return s.notifyOfChange(tx, c, true, "您反映的事，登记的地点改了", text)
 }
 
 // markCorrectedDanger marks an open case as a danger (险情) if a kind of danger is detected in the corrected text. It

@@ -13,7 +13,6 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/calendar"
 	"gongdi/service/support/corrections"
-	"gongdi/service/support/messages"
 )
 
 // StepRecord returns the correctable (更正) fields of a step in a case's history: its text and pictures. Only the clerk
@@ -102,7 +101,7 @@ func (s *Service) withdrawRefusal(tx *gorm.DB, id string) error {
 	if err := s.notifyOfficeOfCorrection(tx, c, c, "撤销了“不予受理”，重新等待受理。"); err != nil {
 		return err
 	}
-	return s.notifyReadersOfStep(tx, c, complaint.Refuse, "您反映的事，重新等受理了")
+	return s.notifyOfChange(tx, c, true, "您反映的事，重新等受理了", "")
 }
 
 // stepsToResident are the case steps whose correction (更正) is notified to the resident, who can read their text in the
@@ -118,23 +117,5 @@ func (s *Service) applyStepCorrection(tx *gorm.DB, c *model.Complaint, step *mod
 	if err != nil || !slices.Contains(stepsToResident, step.Step) {
 		return err
 	}
-	return s.notifyReadersOfStep(tx, c, step.Step, "您反映的事，回话改了，请再看一遍")
-}
-
-// notifyReadersOfStep sends headline to the inbox of the resident who filed a case. If the text of the given kind of
-// step is shown to residents who joined the case, they get the headline too.
-func (s *Service) notifyReadersOfStep(tx *gorm.DB, c *model.Complaint, step complaint.Step,
-	headline string) (err error) {
-	now := s.Now()
-	var residents []string
-	if slices.Contains(stepsForNeighbours, step) {
-		if residents, err = neighboursOf(tx, c, now); err != nil {
-			return err
-		}
-	}
-	if c.ResidentID != "" {
-		residents = append(residents, c.ResidentID)
-	}
-	return messages.Send(tx, residents, messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID,
-		PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, now)
+	return s.notifyOfChange(tx, c, slices.Contains(stepsForNeighbours, step.Step), "您反映的事，回话改了，请再看一遍", "")
 }

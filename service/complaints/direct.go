@@ -1,8 +1,6 @@
 package complaints
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
@@ -109,9 +107,7 @@ func (d *runningStep) findAnsweringOffice() (model.Department, error) {
 		return model.Department{}, err
 	}
 	if reason != "" {
-		refusal := *errStreetMustAnswer
-		refusal.Detail = reason
-		return model.Department{}, &refusal
+		return model.Department{}, errStreetMustAnswer.WithDetail(reason)
 	}
 	return readCommunity(d.tx, d.c)
 }
@@ -119,8 +115,8 @@ func (d *runningStep) findAnsweringOffice() (model.Department, error) {
 // releaseDirectAnswer removes a case's handlers and proposes the lead department from its category again. It is used
 // when an answer that the street or community gave directly (直接答复) is withdrawn.
 func (d *runningStep) releaseDirectAnswer() error {
-	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", d.c.ID).Error; err != nil {
-		return fmt.Errorf("end the parts of case %s: %w", d.c.ID, err)
+	if err := d.deleteHandlers(); err != nil {
+		return err
 	}
 	estate, err := d.findEstate()
 	if err != nil {

@@ -91,11 +91,7 @@ func (d *runningStep) findEstate() (*model.Estate, error) {
 	if d.c.EstateID == "" {
 		return nil, nil
 	}
-	var e model.Estate
-	if err := d.tx.Raw(estateByID, d.c.EstateID).Take(&e).Error; err != nil {
-		return nil, fmt.Errorf("read the estate of case %s: %w", d.c.ID, err)
-	}
-	return &e, nil
+	return store.One[model.Estate](d.tx, "the estate of case "+d.c.ID, estateByID, d.c.EstateID)
 }
 
 // refuseCase validates that a refusal (不予受理) has a lawful reason, given as a code or named in the text, and records the
@@ -140,10 +136,7 @@ func (d *runningStep) returnToStreet() error {
 	if clause != "" {
 		d.step.Detail = store.Truncate(d.step.Detail+"，依据："+clause, 1000)
 	}
-	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", c.ID).Error; err != nil {
-		return fmt.Errorf("end the parts of case %s: %w", c.ID, err)
-	}
-	return nil
+	return d.deleteHandlers()
 }
 
 // readExtensionDays returns the requested length of an extension in working days, which must be from 1 to most. The
@@ -347,8 +340,5 @@ func (d *runningStep) checkHelperStep() error {
 	if !d.c.Status.Open() {
 		allowed = nil
 	}
-	if !slices.Contains(allowed, d.act.Step) {
-		return d.refuseStep(append([]complaint.Step{}, allowed...))
-	}
-	return nil
+	return d.checkAllowed(append([]complaint.Step{}, allowed...))
 }

@@ -12,6 +12,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -234,13 +235,11 @@ func readLabels(db *gorm.DB, area string, by GroupBy, parts []string) (map[strin
 func readTexts(db *gorm.DB, query string, ids []string) (map[string]string, error) {
 	texts := make(map[string]string, len(ids))
 	for some := range slices.Chunk(ids, 500) {
-		var rows []struct{ ID, Text string }
-		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
+		found, err := store.ReadNames(db, query, some)
+		if err != nil {
 			return nil, err
 		}
-		for _, row := range rows {
-			texts[row.ID] = row.Text
-		}
+		maps.Copy(texts, found)
 	}
 	return texts, nil
 }

@@ -72,16 +72,10 @@ func (s *Service) Nearby(ctx context.Context, caller model.Caller, estateID, cat
 
 // CheckJoinable returns fault.ErrNotFound unless the case exists and may be shown to other residents.
 func (s *Service) CheckJoinable(ctx context.Context, id string) error {
-	var n int64
-	const shown = `SELECT COUNT(*) FROM complaints WHERE id = ? AND estate_id <> '' AND kind IN ('complaint', 'help')
+	const shown = `SELECT id FROM complaints WHERE id = ? AND estate_id <> '' AND kind IN ('complaint', 'help')
 AND category_code <> 'dispute' AND lift_plan_id = '' AND outside_record_id = '' AND survey_id = ''`
-	if err := s.DB.Read(ctx).Raw(shown, id).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find case %s: %w", id, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
+	_, err := store.One[model.Complaint](s.DB.Read(ctx), "case "+id, shown, id)
+	return err
 }
 
 // Joining is the result of a 我也遇到.

@@ -58,11 +58,11 @@ func (d *runningStep) findSameReport(f Filing) (*model.Complaint, error) {
 		if c.ResidentID != d.caller.ID || addsDanger {
 			continue
 		}
-		words, _, err := d.revealMatter(c)
+		own, err := d.decryptMatter(c)
 		if err != nil {
 			return nil, err
 		}
-		if words == f.Words {
+		if own.words == f.Words {
 			return c, nil
 		}
 	}

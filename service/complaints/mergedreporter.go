@@ -22,10 +22,11 @@ import (
 // mergeChain is a case followed by the case it was merged into (并案), and so on to the end of the chain.
 type mergeChain []*model.Complaint
 
-// loadChain returns c followed by each case it was successively merged into. load fetches a case, with or without a row
-// lock.
-func loadChain(db *gorm.DB, c *model.Complaint,
-	load func(*gorm.DB, string) (*model.Complaint, error)) (mergeChain, error) {
+// caseLoader fetches a case by its ID, with or without a row lock.
+type caseLoader func(db *gorm.DB, id string) (*model.Complaint, error)
+
+// loadChain returns c followed by each case it was successively merged into.
+func loadChain(db *gorm.DB, c *model.Complaint, load caseLoader) (mergeChain, error) {
 	chain := mergeChain{c}
 	for chain.handled().MergedInto != "" {
 		host, err := load(db, chain.handled().MergedInto)
@@ -79,7 +80,7 @@ func findOwnMerged(db *gorm.DB, residentID string) (map[string]string, error) {
 
 // turnToOwnCase handles a resident whose case A was merged (并案) into somebody else's case B. If the resident takes an
 // action on B, it redirects that action to A.
-func (d *runningStep) turnToOwnCase(load func(*gorm.DB, string) (*model.Complaint, error)) error {
+func (d *runningStep) turnToOwnCase(load caseLoader) error {
 	if d.joined == nil {
 		return nil
 	}
@@ -129,10 +130,7 @@ func (d *runningStep) checkMergedStep() (mayReopen bool, _ error) {
 	if err != nil {
 		return false, err
 	}
-	if !slices.Contains(allowed, d.act.Step) {
-		return false, d.refuseStep(allowed)
-	}
-	return slices.Contains(allowed, complaint.Reopen), nil
+	return slices.Contains(allowed, complaint.Reopen), d.checkAllowed(allowed)
 }
 
 // takeMergedStep stores the feedback of a resident whose case was merged into another (并案). The feedback is a rating or
@@ -222,18 +220,7 @@ func (d *runningStep) leaveHosts() error {
 		return err
 	}
 	for _, host := range d.chain[1:] {
-		history, err := readHistory(d.tx, host.ID)
-		if err != nil {
-			return err
-		}
-		staying, err := listMergedInto(d.tx, host.ID)
-		if err != nil {
-			return err
-		}
-		if err := dropMergedJoins(d.tx, host, history, staying, leaving); err != nil {
-			return err
-		}
-		if err := d.dropLeftUnchecked(host); err != nil {
+		if _, _, err := d.leaveHost(host, leaving); err != nil {
 			return err
 		}
 		step := &model.ComplaintStep{Step: model.StepUnmerge, Detail: "编号 " + c.Number + " 的诉求人说没办好，该件单独重办"}

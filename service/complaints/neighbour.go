@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/registry"
@@ -28,14 +28,8 @@ const joinsOf = "SELECT j.* FROM complaint_joins j JOIN complaints c ON c.id = j
 // joinOf returns the record that the calling resident has joined the case c, which a neighbour reported. It returns
 // fault.ErrNotFound if the caller has not joined the case, or may no longer see it.
 func joinOf(tx *gorm.DB, c *model.Complaint, caller model.Caller, now time.Time) (*model.ComplaintJoin, error) {
-	var rows []model.ComplaintJoin
-	if err := tx.Raw(joinsOf+" AND j.resident_id = ?", c.ID, now, caller.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read who joined case %s: %w", c.ID, err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return store.One[model.ComplaintJoin](tx, "who joined case "+c.ID, joinsOf+" AND j.resident_id = ?",
+		c.ID, now, caller.ID)
 }
 
 // neighboursOf returns the IDs of the residents who joined a case and may still see it.
@@ -58,15 +52,16 @@ func asksNeighbour(status complaint.State, j *model.ComplaintJoin) bool {
 		complaint.CalledBack}, status)
 }
 
+// listNeighbourSteps returns the steps that a neighbour who joined a case may take now.
+func listNeighbourSteps(status complaint.State, j *model.ComplaintJoin) []complaint.Step {
+	if asksNeighbour(status, j) {
+		return []complaint.Step{complaint.Rate}
+	}
+	return []complaint.Step{}
+}
+
 func (d *runningStep) mayRate() error {
-	allowed := []complaint.Step{}
-	if asksNeighbour(d.c.Status, d.joined) {
-		allowed = append(allowed, complaint.Rate)
-	}
-	if !slices.Contains(allowed, d.act.Step) {
-		return d.refuseStep(allowed)
-	}
-	return nil
+	return d.checkAllowed(listNeighbourSteps(d.c.Status, d.joined))
 }
 
 // rateAsNeighbour stores a rating of a case's answer by a neighbour who reported the same problem (我也遇到). It does not
@@ -119,10 +114,7 @@ func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err err
 	}
 	o.Where = o.Estate + o.Building
 	o.Files = nil
-	o.Allowed = []complaint.Step{}
-	if asksNeighbour(o.Status, j) {
-		o.Allowed = append(o.Allowed, complaint.Rate)
-	}
+	o.Allowed = listNeighbourSteps(o.Status, j)
 	o.Joins = true
 	useNeighbourRating(&o.Complaint, j)
 	o.RatingSaid, err = s.Vault.Decrypt(ratingWords, j.RatingWords)

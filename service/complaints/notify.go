@@ -87,10 +87,28 @@ var headlines = map[complaint.Step]string{
 	model.StepSplit:          "分成两件办了",
 }
 
-// newStepNotification returns a resident's notification of the current step, about the case that she knows: c.
-func (d *runningStep) newStepNotification(c *model.Complaint, headline string) messages.Notification {
+// newCaseNotification returns a resident's notification about the case that she knows: c. The push has only the
+// headline.
+func newCaseNotification(c *model.Complaint, headline, detail string) messages.Notification {
 	return messages.Notification{Kind: "complaint", AboutType: "complaint", AboutID: c.ID, PushText: headline,
-		Text: headline + "\n" + d.describeStep(c)}
+		Text: headline + "\n" + detail}
+}
+
+// notifyOfChange sends a headline, the case's number and any detail to the resident who filed a case and, if
+// withNeighbours is set, to those who joined it.
+func (s *Service) notifyOfChange(tx *gorm.DB, c *model.Complaint, withNeighbours bool,
+	headline, detail string) (err error) {
+	now := s.Now()
+	var residents []string
+	if withNeighbours {
+		if residents, err = neighboursOf(tx, c, now); err != nil {
+			return err
+		}
+	}
+	if c.ResidentID != "" {
+		residents = append(residents, c.ResidentID)
+	}
+	return messages.Send(tx, residents, newCaseNotification(c, headline, "编号"+c.Number+"。"+detail), now)
 }
 
 // describeStep returns the details of the current step for a resident who knows the case c.
@@ -111,7 +129,7 @@ func (d *runningStep) notifyReporter(c *model.Complaint, headline string) error 
 	if c.ResidentID == "" {
 		return nil
 	}
-	n := d.newStepNotification(c, "您反映的事"+headline)
+	n := newCaseNotification(c, "您反映的事"+headline, d.describeStep(c))
 	if d.act.Step == complaint.Answer {
 		subject, err := d.readSubject(c)
 		if err != nil {
@@ -147,7 +165,7 @@ func (d *runningStep) notifyNeighbours(headline string) error {
 	if d.act.Step == complaint.Answer {
 		headline = "有答复了，请看看办好了没有"
 	}
-	return messages.Send(d.tx, neighbours, d.newStepNotification(d.c, "您也遇到的事"+headline), d.at)
+	return messages.Send(d.tx, neighbours, newCaseNotification(d.c, "您也遇到的事"+headline, d.describeStep(d.c)), d.at)
 }
 
 // desks is a bit set of the staff groups that receive a notification about a case.
@@ -186,12 +204,7 @@ var officeNotifications = map[complaint.Step]struct {
 	model.StepSplit:           {"case_split", "已拆分", leadDesk | helperDesk},
 }
 
-// notifyDesks notifies the staff who have to follow up the action just taken on a case, such as the department it was
-// assigned to.
-func (d *runningStep) notifyDesks() error {
-	return d.notifyOffice(d.tx, d.c, d.act.Step, d.step.Detail, d.at)
-}
-
+// notifyOffice notifies the staff who have to follow up a step on a case, such as the department it was assigned to.
 func (s *Service) notifyOffice(tx *gorm.DB, c *model.Complaint, step complaint.Step, detail string,
 	at time.Time) error {
 	n, told := officeNotifications[step]

@@ -39,8 +39,11 @@ func (m matter) redact(r redaction) matter {
 }
 
 func (s *Service) decryptMatter(c *model.Complaint) (m matter, err error) {
-	if m.words, m.summary, err = s.revealMatter(c); err != nil {
-		return m, err
+	if m.words, err = s.Vault.Decrypt(caseWords, c.Words); err != nil {
+		return m, fmt.Errorf("read case %s: %w", c.ID, err)
+	}
+	if m.summary, err = s.Vault.Decrypt(caseSummary, c.Summary); err != nil {
+		return m, fmt.Errorf("read the summary of case %s: %w", c.ID, err)
 	}
 	if m.place, err = s.Vault.Decrypt(casePlace, c.Place); err != nil {
 		return m, fmt.Errorf("read the place of case %s: %w", c.ID, err)

@@ -13,7 +13,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/identity"
-	"gongdi/service/support/messages"
 )
 
 // Remark is a free-text answer that a home wrote in a survey (问卷留言), as FileRemark needs it to create a case.
@@ -37,13 +36,10 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 	} else if hasLeft {
 		r.AuthorID = ""
 	}
-	f := Filing{Kind: model.Complaining, Channel: model.ByWalkIn, Words: r.Words, EstateID: r.EstateID,
-		Place: r.Stairwell, NoDanger: r.NoDanger, remark: &r}
+	f := Filing{Kind: model.Complaining, Channel: model.ByWalkIn, Words: store.FitColumn(r.Words, wordsMost),
+		EstateID: r.EstateID, Place: r.Stairwell, NoDanger: r.NoDanger, remark: &r}
 	if !r.NoDanger {
 		f.Danger = readDanger(r.Words, r.WrittenAt)
-	}
-	if words := []rune(r.Words); len(words) > wordsMost {
-		f.Words = string(words[:wordsMost-1]) + "…"
 	}
 	if r.AuthorID != "" {
 		f.Channel = model.ByMiniProgram
@@ -58,9 +54,7 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err != nil || c.ResidentID == "" {
 		return c.ID, err
 	}
-	const headline = "您在问卷里写的事，已经登记办理"
-	return c.ID, messages.Send(tx, []string{c.ResidentID}, messages.Notification{Kind: "complaint",
-		AboutType: "complaint", AboutID: c.ID, PushText: headline, Text: headline + "\n编号" + c.Number + "。"}, c.FiledAt)
+	return c.ID, s.notifyOfChange(tx, c, false, "您在问卷里写的事，已经登记办理", "")
 }
 
 // applyTo completes a new case c that is made from a resident's written remark in a survey. It records the home that

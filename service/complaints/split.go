@@ -74,10 +74,6 @@ func (s *Service) copyReportedFiles(ctx context.Context, caller model.Caller,
 }
 
 func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, error) {
-	category, there := d.r.findCategory(categoryCode)
-	if !there {
-		return nil, d.r.refuseCategory()
-	}
 	estate, err := d.findEstate()
 	if err != nil {
 		return nil, err
@@ -90,9 +86,11 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
 		ContactName: first.ContactName, ContactPhone: first.ContactPhone, AboutCommunity: first.AboutCommunity,
 		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
-		VisitHomeID: first.VisitHomeID, Secret: first.Secret,
+		VisitHomeID: first.VisitHomeID, Secret: first.Secret, CategoryCode: categoryCode,
 	}
-	d.r.setCategory(c, category, estate)
+	if err := d.r.followCategory(c, estate); err != nil {
+		return nil, err
+	}
 	setDeadlines(c, d.cal)
 	c.FirstDueAt = c.DueAt
 	return c, nil

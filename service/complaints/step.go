@@ -29,36 +29,31 @@ import (
 var ErrStep = fault.New(fault.Conflict, "step_not_allowed", "这件事现在不能进行这一步")
 
 // StepRequest is the input for one workflow step on a case, such as assigning, answering or rating it. Most fields
-// apply only to the steps that their comments name.
+// apply only to the steps that their descriptions name. Staff send it as JSON, without the fields of residents' steps.
 type StepRequest struct {
-	Step       complaint.Step
-	Words      string
-	Files      []string
-	Category   string       // for accept and assign: the corrected category
-	Danger     model.Danger // for any step that leaves the case open: marks the case as this danger
-	Department string       // for assign: the lead department; defaults to the case's current one
-	Co         []string     // for assign: the co-handlers; if nil, normally those of the category
-	Complex    bool         // for assign: use the category's longer time limit for complex cases
-	Reason     string       // for refuse: code of a lawful reason; if empty, it is derived from Words
-	// Clause is used when a department sends a case back (退单). It cites the rule that says who is responsible for the
-	// case, and defaults to the description of the department's own duties.
-	Clause string
-	// Days is the length of a deadline extension in working days, for the steps "extend" and "decide-extension". If it is
-	// nil, "extend" uses the most days allowed, and "decide-extension" the days requested.
-	Days      *int
-	Granted   *bool                // for decide-extension: whether the extension is granted; defaults to true
-	Result    model.CallBackResult // for call-back: the result; defaults to resolved
-	Into      string               // for merge: the ID or number of the case to merge into
-	InOwnName bool                 // the street acts in its own name, not for a lead department without an account
-	// Direct applies to the step "answer". It means that the street office or a community answers the case itself, without
-	// assigning it to a department.
-	Direct   bool
-	Told     bool // for answer and refuse: the case's own reporter has already been told the outcome
-	Stars    int  // for rate and reopen: the star rating
-	Resolved bool // for rate: whether the problem is resolved
+	Step     complaint.Step `json:"-"`
+	Stars    int            `json:"-"` // for rate and reopen: the star rating
+	Resolved bool           `json:"-"` // for rate: whether the problem is resolved
 
-	// OutwardText and OutwardPlace are for assign: what departments read of the report. If nil, the proposed ones go.
-	OutwardText, OutwardPlace *string
+	Words      string               `json:"text,omitempty" doc:"the explanation of the step, at most 2,000 characters; required except for archive"`
+	Files      []string             `json:"file_ids,omitempty"`
+	Category   string               `json:"category,omitempty" doc:"for accept, assign and the street's direct answer: the code of the correct category"`
+	Danger     model.Danger         `json:"danger,omitempty" doc:"marks the case as this kind of danger, with the same codes as mark-danger; for any step that leaves the case open"`
+	Department string               `json:"department,omitempty" doc:"for assign: the lead department's code, or community for the case's own community; if omitted, the current lead or, if the request changes the category, the lead that follows from it"`
+	Co         []string             `json:"co,omitempty" doc:"for assign: the codes of the co-handlers (协办); if omitted, normally the category's co-handlers, and none if the lead is a community"`
+	Complex    bool                 `json:"complex,omitempty" doc:"for assign: applies the category's longer time limit for complex cases; a special deadline, such as that of a danger, takes precedence. Refused for an overdue case"`
+	Reason     string               `json:"reason,omitempty" doc:"for refuse: the reason, one of litigation, arbitration, reconsideration, petition, secret, out_of_scope, repeated; derived from text if omitted"`
+	Clause     string               `json:"clause,omitempty" doc:"for return: the clause that says who is responsible for the case; the department's own duties are cited if omitted"`
+	Days       *int                 `json:"working_days,omitempty" doc:"for extend and decide-extension: the extension in working days; if omitted, the maximum for extend and the days requested for decide-extension"`
+	Granted    *bool                `json:"granted,omitempty" doc:"for decide-extension: true grants the extension and false refuses it; true if omitted"`
+	Result     model.CallBackResult `json:"result,omitempty" doc:"for call-back: the result, one of resolved (the default), unresolved, unreached"`
+	Into       string               `json:"into,omitempty" doc:"for merge: the id or number of the case to merge this case into"`
+	InOwnName  bool                 `json:"in_own_name,omitempty" doc:"for take, return, extend and answer: records the step in the street's own name, not on behalf of a lead department that has no account"`
+	Direct     bool                 `json:"direct,omitempty" doc:"for answer: lets the street or a community directly answer a case that is not assigned to a department"`
+	Told       bool                 `json:"told,omitempty" doc:"for answer and refuse: records that the street or a community has already told the reporter the outcome"`
+
+	OutwardText  *string `json:"outward_text,omitempty" doc:"for assign: the text that departments read, at most 2,000 characters; if omitted, the case's outward_text. A hidden reporter's names and numbers are hidden in it too"`
+	OutwardPlace *string `json:"outward_place,omitempty" doc:"for assign: the place that departments read, at most 200 characters; if omitted, the case's outward_place"`
 }
 
 // runningStep holds the state of one step on a case while its transaction runs.
@@ -122,7 +117,7 @@ func (s *Service) TakeStep(ctx context.Context, caller model.Caller, id string,
 
 func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string,
 	act StepRequest) (*model.Complaint, error) {
-	d, err := s.beginStep(ctx, tx, caller, id)
+	d, err := s.beginStep(ctx, tx, caller, id, s.lockCase)
 	if err != nil {
 		return nil, err
 	}
@@ -158,10 +153,11 @@ func (s *Service) takeStep(ctx context.Context, tx *gorm.DB, caller model.Caller
 	return c, d.takeLeadStep(to)
 }
 
-// beginStep locks a case and the cases it is merged into, checks that the caller may access it, and returns the state
+// beginStep loads a case and the cases it is merged into, checks that the caller may access it, and returns the state
 // for a step.
-func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) (*runningStep, error) {
-	c, err := s.lockCase(tx, id)
+func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Caller, id string,
+	load caseLoader) (*runningStep, error) {
+	c, err := load(tx, id)
 	if err != nil {
 		return nil, err
 	}
@@ -169,7 +165,7 @@ func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err := d.checkOwnCase(); err != nil {
 		return nil, err
 	}
-	d.chain, err = loadChain(tx, c, s.lockCase)
+	d.chain, err = loadChain(tx, c, load)
 	return d, err
 }
 
@@ -178,7 +174,7 @@ func (s *Service) beginStep(ctx context.Context, tx *gorm.DB, caller model.Calle
 func (s *Service) changeCase(ctx context.Context, caller model.Caller, id string,
 	change func(d *runningStep) error) (*model.Complaint, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Complaint, error) {
-		d, err := s.beginStep(ctx, tx, caller, id)
+		d, err := s.beginStep(ctx, tx, caller, id, s.lockCase)
 		if err != nil {
 			return nil, err
 		}
@@ -281,18 +277,12 @@ func (d *runningStep) saveSideStep(step complaint.Step, words string) error {
 // CheckStep rejects a workflow step that the case's status does not allow, so that this can be reported before the
 // request body is read. TakeStep checks again under the row lock.
 func (s *Service) CheckStep(ctx context.Context, caller model.Caller, id string, step complaint.Step) error {
-	db := s.DB.Read(ctx)
-	c, err := readCase(db, id)
+	d, err := s.beginStep(ctx, s.DB.Read(ctx), caller, id, readCase)
 	if err != nil {
 		return err
 	}
-	d := &runningStep{Service: s, ctx: ctx, tx: db, caller: caller, act: StepRequest{Step: step}, c: c, at: s.Now()}
-	if err := d.checkOwnCase(); err != nil {
-		return err
-	}
-	if d.chain, err = loadChain(db, c, readCase); err != nil {
-		return err
-	}
+	c := d.c
+	d.act.Step = step
 	if err := d.turnToOwnCase(readCase); err != nil {
 		return err
 	}
@@ -378,6 +368,14 @@ func isOnlyProposed(c *model.Complaint) bool {
 
 const partOf = "SELECT * FROM complaint_handlers WHERE complaint_id = ? AND department_code = ?"
 
+// checkAllowed returns an ErrStep unless the requested step is among allowed.
+func (d *runningStep) checkAllowed(allowed []complaint.Step) error {
+	if slices.Contains(allowed, d.act.Step) {
+		return nil
+	}
+	return d.refuseStep(allowed)
+}
+
 // refuseStep returns an ErrStep that names the case's status, the steps allowed now and, usually, the office that last
 // acted.
 func (d *runningStep) refuseStep(allowed []complaint.Step) error {
@@ -430,7 +428,7 @@ func (d *runningStep) saveStep() error {
 	if err := d.notifyResident(); err != nil {
 		return err
 	}
-	if err := d.notifyDesks(); err != nil {
+	if err := d.notifyOffice(d.tx, c, d.act.Step, d.step.Detail, d.at); err != nil {
 		return err
 	}
 	if d.caller.Kind != model.StaffSession {

@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -34,15 +33,15 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 		if err := checkNotAboutCaller(caller, d.c); err != nil {
 			return err
 		}
-		words, former, err := s.revealMatter(d.c)
+		former, err := s.decryptMatter(d.c)
 		switch {
 		case err != nil:
 			return err
-		case words == "":
+		case former.words == "":
 			return errErased
-		case !isWordless(words):
+		case !isWordless(former.words):
 			return errHasWords
-		case line == former:
+		case line == former.summary:
 			return nil
 		}
 		d.c.Summary = s.Vault.Encrypt(caseSummary, line)
@@ -52,24 +51,13 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 		}
 		handled := d.chain.handled()
 		kind := readDanger(line, d.c.FiledAt)
-		isNewDanger := kind != model.NoDanger && kind != readDanger(former, d.c.FiledAt)
+		isNewDanger := kind != model.NoDanger && kind != readDanger(former.summary, d.c.FiledAt)
 		if !isNewDanger || !handled.Status.Open() || handled.Danger != model.NoDanger {
 			return nil
 		}
 		host := &runningStep{Service: s, ctx: ctx, tx: d.tx, c: handled, at: d.at}
 		return host.markDanger(kind, "工作人员记录的事项提到：", "")
 	})
-}
-
-// revealMatter decrypts a case's text and the clerk's summary of it, which may be empty.
-func (s *Service) revealMatter(c *model.Complaint) (words, summary string, err error) {
-	if words, err = s.Vault.Decrypt(caseWords, c.Words); err != nil {
-		return "", "", fmt.Errorf("read case %s: %w", c.ID, err)
-	}
-	if summary, err = s.Vault.Decrypt(caseSummary, c.Summary); err != nil {
-		return "", "", fmt.Errorf("read the summary of case %s: %w", c.ID, err)
-	}
-	return words, summary, nil
 }
 
 // describeMatter returns the description of a case: the clerk's summary, labelled as such, or else the case's text.

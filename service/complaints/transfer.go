@@ -85,8 +85,8 @@ func (d *runningStep) leaveStreet(to model.Area) error {
 	if err := d.tx.Exec("DELETE FROM complaint_joins WHERE complaint_id = ?", c.ID).Error; err != nil {
 		return fmt.Errorf("end the joins of case %s: %w", c.ID, err)
 	}
-	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", c.ID).Error; err != nil {
-		return fmt.Errorf("end the parts of case %s: %w", c.ID, err)
+	if err := d.deleteHandlers(); err != nil {
+		return err
 	}
 	if err := recordChange(d.tx, c); err != nil {
 		return err

@@ -158,15 +158,6 @@ func (d *runningStep) clearUnchecked() error {
 	return nil
 }
 
-// dropLeftUnchecked runs after a merged case (并案) has been separated from its main case, host. It counts again the
-// recordings and photos that a clerk must still check (待听、待看) in host.
-func (d *runningStep) dropLeftUnchecked(host *model.Complaint) error {
-	if host.Unchecked.Count == 0 {
-		return nil
-	}
-	return d.recountUnchecked(d.tx, host)
-}
-
 // recountUnchecked recounts and stores how many reports of a case, including the cases merged into it, a clerk must
 // still listen to or look at (待听、待看).
 func (s *Service) recountUnchecked(tx *gorm.DB, c *model.Complaint) error {

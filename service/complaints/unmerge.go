@@ -73,18 +73,8 @@ func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (fo
 		return former, err
 	}
 	former = *host
-	history, err := readHistory(d.tx, host.ID)
+	history, after, err := d.leaveHost(host, leaving)
 	if err != nil {
-		return former, err
-	}
-	after, err := listMergedInto(d.tx, host.ID)
-	if err != nil {
-		return former, err
-	}
-	if err := dropMergedJoins(d.tx, host, history, after, leaving); err != nil {
-		return former, err
-	}
-	if err := d.dropLeftUnchecked(host); err != nil {
 		return former, err
 	}
 	before := slices.DeleteFunc(slices.Clone(after), func(c model.Complaint) bool { return c.ID == changed.ID })
@@ -101,6 +91,26 @@ func (d *runningStep) releaseHost(changed model.Complaint, leaving []string) (fo
 		renewTerm(host, d.at, cal)
 	}
 	return former, d.saveHost(&former, host)
+}
+
+// leaveHost runs after a merged case (并案) has been separated from its main case, host. It removes the residents in
+// leaving who have no other tie to host, and counts again the recordings and photos that a clerk must still check
+// (待听、待看). It returns the history of host and the cases that remain merged into it.
+func (d *runningStep) leaveHost(host *model.Complaint,
+	leaving []string) (history []model.ComplaintStep, staying []model.Complaint, err error) {
+	if history, err = readHistory(d.tx, host.ID); err != nil {
+		return nil, nil, err
+	}
+	if staying, err = listMergedInto(d.tx, host.ID); err != nil {
+		return nil, nil, err
+	}
+	if err := dropMergedJoins(d.tx, host, history, staying, leaving); err != nil {
+		return nil, nil, err
+	}
+	if host.Unchecked.Count == 0 {
+		return history, staying, nil
+	}
+	return history, staying, d.recountUnchecked(d.tx, host)
 }
 
 // saveHost stores a main case (host) after a merge into it was undone (撤销并案), and adds a step to its history. former is
@@ -127,7 +137,7 @@ func (d *runningStep) saveHost(former, host *model.Complaint) error {
 	if err := d.notifyOffice(d.tx, host, model.StepUnmerge, step.Detail, d.at); err != nil || !step.OpenToResident {
 		return err
 	}
-	return d.notifyReadersOfStep(d.tx, host, complaint.Merge, "您反映的事，答复的日子改了")
+	return d.notifyOfChange(d.tx, host, true, "您反映的事，答复的日子改了", "")
 }
 
 // dropMergedJoins is used when a case is separated from the main case into which it was merged (并案). It removes the

@@ -55,12 +55,8 @@ func (h *handlers) addMessage(ctx context.Context, in *struct {
 		Files []string `json:"file_ids,omitempty" maxItems:"9"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
-		complaints.Message{Text: in.Body.Text, Files: in.Body.Files})
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
+		complaints.Message{Text: in.Body.Text, Files: in.Body.Files}))
 }
 
 func (h *handlers) transferCase(ctx context.Context, in *struct {
@@ -81,19 +77,11 @@ type undoRequest struct {
 }
 
 func (h *handlers) unmergeCase(ctx context.Context, in *undoRequest) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.UnmergeCase(ctx, api.Caller(ctx), in.ID, in.Body.Text)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.UnmergeCase(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 
 func (h *handlers) withdrawAnswer(ctx context.Context, in *undoRequest) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.WithdrawAnswer(ctx, api.Caller(ctx), in.ID, in.Body.Text)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.WithdrawAnswer(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 
 func (h *handlers) splitCase(ctx context.Context, in *struct {
@@ -103,11 +91,7 @@ func (h *handlers) splitCase(ctx context.Context, in *struct {
 		Category string `json:"category" minLength:"1" maxLength:"40"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.SplitCase(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Category)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.SplitCase(ctx, api.Caller(ctx), in.ID, in.Body.Text, in.Body.Category))
 }
 
 func (h *handlers) recordReply(ctx context.Context, in *struct {
@@ -118,11 +102,8 @@ func (h *handlers) recordReply(ctx context.Context, in *struct {
 		Files      []string `json:"file_ids,omitempty" maxItems:"9"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.RecordReply(ctx, api.Caller(ctx), in.ID, in.Body.Department, in.Body.Text, in.Body.Files)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.RecordReply(ctx, api.Caller(ctx), in.ID,
+		in.Body.Department, in.Body.Text, in.Body.Files))
 }
 
 func (h *handlers) summarizeCase(ctx context.Context, in *struct {
@@ -131,11 +112,7 @@ func (h *handlers) summarizeCase(ctx context.Context, in *struct {
 		Text string `json:"text" minLength:"1" maxLength:"50" doc:"the one-line summary of the case; the reporter can read it, but neighbours cannot"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.Summarize(ctx, api.Caller(ctx), in.ID, in.Body.Text)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.Summarize(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 
 func (h *handlers) recordCall(ctx context.Context, in *struct {
@@ -145,11 +122,7 @@ func (h *handlers) recordCall(ctx context.Context, in *struct {
 		Text    string `json:"text,omitempty" maxLength:"2000" doc:"a note on the call, visible only to staff"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.RecordCall(ctx, api.Caller(ctx), in.ID, in.Body.Reached, in.Body.Text)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.RecordCall(ctx, api.Caller(ctx), in.ID, in.Body.Reached, in.Body.Text))
 }
 
 func (h *handlers) printHandover(ctx context.Context, c *model.Complaint, in *struct {

@@ -48,38 +48,17 @@ func (h *handlers) caseSteps(a *api.API) {
 // actBody is the request body of the workflow steps that staff take on a case, such as accepting or assigning it. Its
 // fields are validated only after the case's state has been checked.
 type actBody struct {
-	_          struct{}             `additionalProperties:"true"`
-	Text       string               `json:"text,omitempty" doc:"the explanation of the step, at most 2,000 characters; required except for archive"`
-	Files      []string             `json:"file_ids,omitempty"`
-	Category   string               `json:"category,omitempty" doc:"for accept, assign and the street's direct answer: the code of the correct category"`
-	Danger     model.Danger         `json:"danger,omitempty" doc:"marks the case as this kind of danger, with the same codes as mark-danger; for any step that leaves the case open"`
-	Department string               `json:"department,omitempty" doc:"for assign: the lead department's code, or community for the case's own community; if omitted, the current lead or, if the request changes the category, the lead that follows from it"`
-	Co         []string             `json:"co,omitempty" doc:"for assign: the codes of the co-handlers (协办); if omitted, normally the category's co-handlers, and none if the lead is a community"`
-	Complex    bool                 `json:"complex,omitempty" doc:"for assign: applies the category's longer time limit for complex cases; a special deadline, such as that of a danger, takes precedence. Refused for an overdue case"`
-	Reason     string               `json:"reason,omitempty" doc:"for refuse: the reason, one of litigation, arbitration, reconsideration, petition, secret, out_of_scope, repeated; derived from text if omitted"`
-	Clause     string               `json:"clause,omitempty" doc:"for return: the clause that says who is responsible for the case; the department's own duties are cited if omitted"`
-	Days       *int                 `json:"working_days,omitempty" doc:"for extend and decide-extension: the extension in working days; if omitted, the maximum for extend and the days requested for decide-extension"`
-	Granted    *bool                `json:"granted,omitempty" doc:"for decide-extension: true grants the extension and false refuses it; true if omitted"`
-	Result     model.CallBackResult `json:"result,omitempty" doc:"for call-back: the result, one of resolved (the default), unresolved, unreached"`
-	Into       string               `json:"into,omitempty" doc:"for merge: the id or number of the case to merge this case into"`
-	InOwnName  bool                 `json:"in_own_name,omitempty" doc:"for take, return, extend and answer: records the step in the street's own name, not on behalf of a lead department that has no account"`
-	Direct     bool                 `json:"direct,omitempty" doc:"for answer: lets the street or a community directly answer a case that is not assigned to a department"`
-	Told       bool                 `json:"told,omitempty" doc:"for answer and refuse: records that the street or a community has already told the reporter the outcome"`
-
-	OutwardText  *string `json:"outward_text,omitempty" doc:"for assign: the text that departments read, at most 2,000 characters; if omitted, the case's outward_text. A hidden reporter's names and numbers are hidden in it too"`
-	OutwardPlace *string `json:"outward_place,omitempty" doc:"for assign: the place that departments read, at most 200 characters; if omitted, the case's outward_place"`
+	_ struct{} `additionalProperties:"true"`
+	complaints.StepRequest
 }
 
 func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
-	if b == nil {
-		b = &actBody{}
+	var act complaints.StepRequest
+	if b != nil {
+		act = b.StepRequest
 	}
-	return complaints.StepRequest{
-		Step: step, Words: b.Text, Files: b.Files, Category: b.Category, Department: b.Department, Co: b.Co,
-		Complex: b.Complex, Reason: b.Reason, Danger: b.Danger, InOwnName: b.InOwnName, Direct: b.Direct,
-		Clause: b.Clause, Days: b.Days, Granted: b.Granted, Result: b.Result, Into: b.Into, Told: b.Told,
-		OutwardText: b.OutwardText, OutwardPlace: b.OutwardPlace,
-	}
+	act.Step = step
+	return act
 }
 
 type stepRequest struct {
@@ -89,11 +68,7 @@ type stepRequest struct {
 
 func (h *handlers) takeStep(step complaint.Step) func(context.Context, *stepRequest) (*api.Body[openedCase], error) {
 	return func(ctx context.Context, in *stepRequest) (*api.Body[openedCase], error) {
-		c, err := h.Complaints.TakeStep(ctx, api.Caller(ctx), in.ID, in.Body.toAct(step))
-		if err != nil {
-			return nil, err
-		}
-		return h.openedCase(ctx, c)
+		return h.answerWithCase(ctx)(h.Complaints.TakeStep(ctx, api.Caller(ctx), in.ID, in.Body.toAct(step)))
 	}
 }
 
@@ -107,17 +82,11 @@ func (h *handlers) markDanger(ctx context.Context, in *struct {
 		Checked  int  `json:"checked_count,omitempty" minimum:"0" doc:"with no_danger: the value of unchecked.count that the clerk saw; the request is refused if more reports have arrived"`
 	}
 }) (*api.Body[openedCase], error) {
-	var c *model.Complaint
-	var err error
-	if in.Body.NoDanger {
-		c, err = h.Complaints.RuleOutDanger(ctx, api.Caller(ctx), in.ID, in.Body.Checked, in.Body.Text)
-	} else {
-		c, err = h.Complaints.MarkDanger(ctx, api.Caller(ctx), in.ID, in.Body.Danger, in.Body.Text)
+	b := in.Body
+	if b.NoDanger {
+		return h.answerWithCase(ctx)(h.Complaints.RuleOutDanger(ctx, api.Caller(ctx), in.ID, b.Checked, b.Text))
 	}
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.MarkDanger(ctx, api.Caller(ctx), in.ID, b.Danger, b.Text))
 }
 
 func (h *handlers) clearDanger(ctx context.Context, in *struct {
@@ -126,11 +95,7 @@ func (h *handlers) clearDanger(ctx context.Context, in *struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason, which the resident reads"`
 	}
 }) (*api.Body[openedCase], error) {
-	c, err := h.Complaints.ClearDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text)
-	if err != nil {
-		return nil, err
-	}
-	return h.openedCase(ctx, c)
+	return h.answerWithCase(ctx)(h.Complaints.ClearDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 
 type bulkBody struct {

@@ -3,6 +3,7 @@ package complaints
 import (
 	"context"
 	"net/http"
+	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/casebody"
@@ -94,18 +95,27 @@ type mergedReport struct {
 	AboutCommunity bool `json:"about_community,omitempty"`
 }
 
+// answerWithCase returns a function that converts a changed case to a response, or returns err if it is not nil.
+func (h *handlers) answerWithCase(ctx context.Context) func(*model.Complaint, error) (*api.Body[openedCase], error) {
+	return func(c *model.Complaint, err error) (*api.Body[openedCase], error) {
+		if err != nil {
+			return nil, err
+		}
+		return h.openedCase(ctx, c)
+	}
+}
+
 func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Body[openedCase], error) {
 	o, err := h.Complaints.ReadCase(ctx, api.Caller(ctx), c)
 	if err != nil {
 		return nil, err
 	}
-	const form = "2006-01-02T15:04:05Z07:00"
 	body := openedCase{
 		OpenedCase: casebody.NewOpenedCase(o, h.Complaints.Now()), Channel: c.Channel, Anonymous: c.Anonymous,
 		Contact: o.Contact,
 		Phone:   o.Phone, CallBack: c.CallBack,
 		Returns: c.Returns, AskedDays: c.AskedDays, Final: c.Final, Ticket: c.Ticket,
-		AcceptDue: api.Time(c.AcceptDueAt).Format(form), FirstDue: api.Time(c.FirstDueAt).Format(form),
+		AcceptDue: api.Time(c.AcceptDueAt).Format(time.RFC3339), FirstDue: api.Time(c.FirstDueAt).Format(time.RFC3339),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 		StreetOnly: o.StreetOnly, Untold: o.Untold, Contractors: o.Contractors, ContractorText: o.ContractorText,
 		NeedsVisit: c.NeedsVisit(), ComplexDays: o.ComplexDays,
@@ -127,10 +137,10 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		body.Choices = []string{c.ProposedCategory, c.CloseCategory}
 	}
 	if c.ContactDueAt != nil {
-		body.ContactDue = api.Time(*c.ContactDueAt).Format(form)
+		body.ContactDue = api.Time(*c.ContactDueAt).Format(time.RFC3339)
 	}
 	if c.ReturnDueAt != nil {
-		body.ReturnDue = api.Time(*c.ReturnDueAt).Format(form)
+		body.ReturnDue = api.Time(*c.ReturnDueAt).Format(time.RFC3339)
 	}
 	return api.Answer(body), nil
 }
@@ -242,12 +252,11 @@ func (h *handlers) listAlerts(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	const form = "2006-01-02T15:04:05Z07:00"
 	return api.Answer(api.ListOf(rows, total, func(r complaints.AlertedCase) alertBody {
 		return alertBody{
 			ComplaintID: r.ComplaintID, Number: r.Number, Kind: r.Kind, Department: r.DepartmentName,
 			Status: r.Status,
-			DueAt:  api.Time(r.DueAt).Format(form), At: api.Time(r.At).Format(form),
+			DueAt:  api.Time(r.DueAt).Format(time.RFC3339), At: api.Time(r.At).Format(time.RFC3339),
 		}
 	})), nil
 }

@@ -208,8 +208,7 @@ func (h *handlers) caseFiguresSheet(ctx context.Context, in *FiguresQuery) (*api
 	if err != nil {
 		return nil, err
 	}
-	const workbook = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
-	return api.NewDownload(workbook, "complaints-by-"+in.By+".xlsx", func(w io.Writer) error {
+	return api.NewDownload(staff.WorkbookType, "complaints-by-"+in.By+".xlsx", func(w io.Writer) error {
 		return h.Complaints.WriteStatistics(ctx, api.Caller(ctx), f, complaints.GroupBy(in.By), w)
 	})
 }
