@@ -44,7 +44,7 @@ func refuseUnlessDraft(n *model.Notice) error {
 }
 
 func (s *Service) refusePublication(n *model.Notice) error {
-	if n.Stage == model.NoticeDraft && s.demandsReview(n) && n.ReviewedBy == "" {
+	if n.Stage == model.NoticeDraft && s.NeedsReview(n.Kind) && n.ReviewedBy == "" {
 		return ErrReviewMissing
 	}
 	return refuseUnlessDraft(n)

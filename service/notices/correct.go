@@ -18,7 +18,7 @@ import (
 
 const reprintNote = "公示情况说明已经打印的，请重新打印。"
 
-func mayCorrectNotice(caller model.Caller, n *model.Notice) bool {
+func mayManageNotice(caller model.Caller, n *model.Notice) bool {
 	return caller.Role.May(model.WriteNotices) && caller.Covers(n.AreaCode)
 }
 
@@ -64,7 +64,7 @@ func (s *Service) MeetingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 			return s.correctCall(db, caller, &before, m, c.Reason)
 		},
 	}
-	if slices.Contains(s.Reviewed, model.CallToMeet) {
+	if s.NeedsReview(model.CallToMeet) {
 		r.Note += "更正后的通知须经另一位同事审核才会发出。"
 	}
 	if m.CancelledAt != nil {
@@ -158,11 +158,8 @@ func replaceCallLines(body string, before, m *model.Meeting) string {
 // followCall copies the audience from an edited draft notice to the meeting that it announces. It also copies the start
 // and end, if they are valid for a meeting.
 func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
-	m, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
-	if errors.Is(err, fault.ErrNotFound) || err == nil && m.NoticeID != n.ID {
-		return nil
-	}
-	if err != nil {
+	m, err := s.lockCalledMeeting(tx, n)
+	if err != nil || m == nil {
 		return err
 	}
 	m.AreaCode, m.AudienceType, m.AudienceID, m.AudienceLabel = n.AreaCode, n.AudienceType, n.AudienceID, n.AudienceLabel
@@ -216,7 +213,7 @@ func (s *Service) PostingRecord(db *gorm.DB, caller model.Caller, id string) (*c
 	if n.Kind != model.OutageNotice { // The page of an outage notice has no 知晓情况 card.
 		r.Withdrawal.Note += "原内容留在“知晓情况”的“更正”中。"
 	}
-	if p.StaffID != caller.ID && !mayCorrectNotice(caller, n) {
+	if p.StaffID != caller.ID && !mayManageNotice(caller, n) {
 		r.Final = "请由登记人或发布单位更正"
 	}
 	return r, registry.CheckReadable(caller, n.AreaCode, true)
@@ -243,7 +240,7 @@ func (s *Service) NoticeRecord(db *gorm.DB, caller model.Caller, id string) (*co
 		return nil, fmt.Errorf("list who was told of notice %s: %w", id, err)
 	}
 	var homes string
-	r := &corrections.Record{Audited: n, OwnHistory: !mayCorrectNotice(caller, n),
+	r := &corrections.Record{Audited: n, OwnHistory: !mayManageNotice(caller, n),
 		Note:   "勾选的房屋不再算作当面告知；居民自己读过的记录不变。" + reprintNote,
 		Fields: []corrections.Field{corrections.SomeOf("not_told", "误登为当面告知的房屋", &homes, told...)},
 		Apply: func(corrections.Correction) error {

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -87,11 +86,8 @@ func (s *Service) moveNotice(tx *gorm.DB, n *model.Notice, r *model.NoticeRevisi
 // notice's correction r. It returns nil if n announces no meeting, and an error if the new times are invalid for the
 // meeting.
 func (s *Service) findMovedMeeting(tx *gorm.DB, n *model.Notice, r *model.NoticeRevision) (*model.Meeting, error) {
-	before, err := readMeeting(tx, s.DB.Locked(meetingByID), n.AboutID)
-	if errors.Is(err, fault.ErrNotFound) || err == nil && before.NoticeID != n.ID {
-		return nil, nil //nolint:nilnil // it calls none
-	}
-	if err != nil {
+	before, err := s.lockCalledMeeting(tx, n)
+	if err != nil || before == nil {
 		return nil, err
 	}
 	m := *before

@@ -142,13 +142,10 @@ type Progress struct {
 
 // ProgressOf returns the delivery progress of a notice's latest broadcast.
 func (s *Service) ProgressOf(ctx context.Context, noticeID string) (Progress, error) {
-	var rows []model.Broadcast
+	var last model.Broadcast
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM broadcasts WHERE notice_id = ? ORDER BY made_at DESC, id DESC LIMIT 1",
-		noticeID).Scan(&rows).Error; err != nil {
+		noticeID).Scan(&last).Error; err != nil {
 		return Progress{}, fmt.Errorf("read how far notice %s has come: %w", noticeID, err)
 	}
-	if len(rows) == 0 {
-		return Progress{}, nil
-	}
-	return Progress{Told: rows[0].Told, Done: rows[0].DoneAt != nil}, nil
+	return Progress{Told: last.Told, Done: last.DoneAt != nil}, nil
 }

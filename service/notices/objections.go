@@ -46,10 +46,9 @@ const objectionByID = "SELECT * FROM objections WHERE id = ?"
 
 func (s *Service) advanceObjection(tx *gorm.DB, id, staffID string, to model.ObjectionStatus,
 	words string) (*model.Objection, error) {
-	var o model.Objection
-	err := tx.Raw(s.DB.Locked(objectionByID), id).Take(&o).Error
+	o, err := store.One[model.Objection](tx, "objection "+id, s.DB.Locked(objectionByID), id)
 	if err != nil {
-		return nil, fmt.Errorf("hold objection %s: %w", id, store.NotFound(err))
+		return nil, err
 	}
 	if !slices.Contains(model.ObjectionSteps[o.Status], to) {
 		return nil, ErrObjectionStep
@@ -58,7 +57,7 @@ func (s *Service) advanceObjection(tx *gorm.DB, id, staffID string, to model.Obj
 	if err := tx.Exec("UPDATE objections SET status = ? WHERE id = ?", to, id).Error; err != nil {
 		return nil, fmt.Errorf("move objection %s: %w", id, err)
 	}
-	return &o, s.insertObjectionStep(tx, &o, staffID, words)
+	return o, s.insertObjectionStep(tx, o, staffID, words)
 }
 
 // MoveObjection moves an objection to a new status with an explanation. If a resident filed it by phone, they are
@@ -99,17 +98,10 @@ var ObjectionWords = map[model.ObjectionStatus]string{
 // CheckObjectionExists returns fault.ErrNotFound unless the objection exists and belongs to the given notice and
 // resident. An empty noticeID or residentID matches any.
 func (s *Service) CheckObjectionExists(ctx context.Context, noticeID, residentID, id string) error {
-	var n int
-	err := s.DB.Read(ctx).Raw(
-		"SELECT COUNT(*) FROM objections WHERE id = ? AND (? = '' OR notice_id = ?) AND (? = '' OR resident_id = ?)",
-		id, noticeID, noticeID, residentID, residentID).Scan(&n).Error
-	if err != nil {
-		return fmt.Errorf("find objection %s: %w", id, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
+	const query = "SELECT id FROM objections WHERE id = ? AND (? = '' OR notice_id = ?) AND (? = '' OR resident_id = ?)"
+	_, err := store.One[model.Objection](s.DB.Read(ctx), "objection "+id, query,
+		id, noticeID, noticeID, residentID, residentID)
+	return err
 }
 
 const standingObjections = ` FROM notices about

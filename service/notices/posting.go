@@ -90,7 +90,7 @@ func (s *Service) FileAbout(ctx context.Context, caller model.Caller, n *model.N
 			return model.About{}, fmt.Errorf("find a file of notice %s: %w", n.ID, err)
 		}
 	}
-	if id != n.ID || about.Type == "objection" && (!caller.Role.May(model.WriteNotices) || !caller.Covers(n.AreaCode)) {
+	if id != n.ID || about.Type == "objection" && !mayManageNotice(caller, n) {
 		return model.About{}, fault.ErrNotFound
 	}
 	return about, nil

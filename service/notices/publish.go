@@ -34,7 +34,7 @@ func (s *Service) WriteAndPublish(ctx context.Context, tx *gorm.DB, caller model
 
 func (s *Service) saveAndPublish(ctx context.Context, tx *gorm.DB, caller model.Caller, n *model.Notice,
 	d Draft) error {
-	if err := s.saveDraft(ctx, tx, caller, n, d); err != nil || s.demandsReview(n) {
+	if err := s.saveDraft(ctx, tx, caller, n, d); err != nil || s.NeedsReview(n.Kind) {
 		return err
 	}
 	if err := s.publishNotice(tx, caller, n, nil); err != nil {
@@ -44,11 +44,6 @@ func (s *Service) saveAndPublish(ctx context.Context, tx *gorm.DB, caller model.
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", "")
-}
-
-// NeedsReview reports whether a second person must review notices of a kind before they are published.
-func (s *Service) NeedsReview(kind model.NoticeKind) bool {
-	return s.demandsReview(&model.Notice{Kind: kind})
 }
 
 func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, at *time.Time) error {
@@ -64,7 +59,7 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	}
 	from := now
 	if at != nil && at.After(now) {
-		from = at.UTC().Truncate(time.Millisecond)
+		from = store.Millisecond(*at)
 	}
 	issuer, err := s.findIssuer(tx, n)
 	if err != nil {

@@ -13,13 +13,15 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
 // ErrNothingToReview is returned when a published notice has no revision that awaits review.
 var ErrNothingToReview = fault.New(fault.Conflict, "nothing_to_review", "没有待审核的修改")
 
-func (s *Service) demandsReview(n *model.Notice) bool { return slices.Contains(s.Reviewed, n.Kind) }
+// NeedsReview reports whether a second person must review notices of a kind before they are published.
+func (s *Service) NeedsReview(kind model.NoticeKind) bool { return slices.Contains(s.Reviewed, kind) }
 
 // Review approves a draft notice for publication, or makes a published notice's pending revision its new version. The
 // reviewer must not be the person who created the draft or proposed the revision.
@@ -49,14 +51,12 @@ func (s *Service) reviewRevision(tx *gorm.DB, caller model.Caller, n *model.Noti
 
 // findRevision returns the revision of a notice that awaits review, or ErrNothingToReview.
 func findRevision(tx *gorm.DB, noticeID string) (*model.NoticeRevision, error) {
-	var rows []model.NoticeRevision
-	if err := tx.Raw("SELECT * FROM notice_revisions WHERE notice_id = ?", noticeID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the revision of notice %s: %w", noticeID, err)
-	}
-	if len(rows) == 0 {
+	const query = "SELECT * FROM notice_revisions WHERE notice_id = ?"
+	r, err := store.One[model.NoticeRevision](tx, "the revision of notice "+noticeID, query, noticeID)
+	if errors.Is(err, fault.ErrNotFound) {
 		return nil, ErrNothingToReview
 	}
-	return &rows[0], nil
+	return r, err
 }
 
 // Revision is the input for a substantive edit of a published notice.
@@ -104,7 +104,7 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 // submitRevision applies an edit to a notice as its next version. If the notice requires a review, it stores the edit
 // for the reviewer instead.
 func (s *Service) submitRevision(tx *gorm.DB, caller model.Caller, n *model.Notice, r model.NoticeRevision) error {
-	if !s.demandsReview(n) {
+	if !s.NeedsReview(n.Kind) {
 		return s.reviseNotice(tx, caller, n, r)
 	}
 	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error; err != nil {
