@@ -2,8 +2,6 @@ package surveys
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -77,9 +75,9 @@ func (s *Service) RespondWaiting(tx *gorm.DB, residentID, surveyID string, f Fil
 	if err := s.lockHome(tx, v.ID, row.PropertyID); err != nil {
 		return err
 	}
-	var earlier model.SurveyResponse
-	if err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, row.PartyID).Scan(&earlier).Error; err != nil {
-		return fmt.Errorf("read an answer of survey %s: %w", v.ID, err)
+	earlier, err := s.lockResponse(tx, v.ID, row.PartyID)
+	if err != nil {
+		return err
 	}
 	isOwners := earlier.ID != "" && !earlier.Relation.IsNonOwner()
 	yieldsToNewer := row.Relation.IsNonOwner() && earlier.UpdatedAt.After(answeredAt)
@@ -115,11 +113,8 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err := s.lockHome(tx, v.ID, home); err != nil {
 		return nil, err
 	}
-	row, err := store.One[model.SurveyResponse](tx, "a response", s.DB.Locked(responseOfParty), v.ID, home)
-	if errors.Is(err, fault.ErrNotFound) {
-		return nil, nil
-	}
-	if err != nil || row.Channel == model.SurveyByPhone {
+	row, err := s.lockResponse(tx, v.ID, home)
+	if err != nil || row.ID == "" || row.Channel == model.SurveyByPhone {
 		return nil, err
 	}
 	if err := authorizeTakeBack(caller, row, isLate); err != nil {

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -162,11 +163,7 @@ func drawNumbers(tx *gorm.DB, n int) ([]int64, error) {
 			}
 		}
 	}
-	numbers := make([]int64, 0, n)
-	for number := range drawn {
-		numbers = append(numbers, number)
-	}
-	return numbers, nil
+	return slices.Collect(maps.Keys(drawn)), nil
 }
 
 func (s *Service) encryptAnonymousAnswer(answers opinion.Answers) (string, error) {

@@ -146,17 +146,9 @@ func removeRates(figures []opinion.Figure) {
 }
 
 // storeFinalTotal stores the total of an anonymous survey that has closed, unless it is stored already.
-func (s *Service) storeFinalTotal(ctx context.Context, v *model.Survey) error {
-	var k *storedFigures
-	err := s.DB.ReadSnapshot(ctx, func(db *gorm.DB) error {
-		read, err := s.readFigures(db, v)
-		if err == nil {
-			k = read[0]
-		}
-		return err
-	})
-	if err != nil || !k.isClosed || k.whole != nil {
-		return err
+func (s *Service) storeFinalTotal(ctx context.Context, k *storedFigures) error {
+	if !k.isClosed || k.whole != nil {
+		return nil
 	}
 	k.recounted = true // Replace a total that another replica has stored meanwhile, instead of adding to it.
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.saveTallies(tx, k) })

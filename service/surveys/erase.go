@@ -101,11 +101,7 @@ func (s *Service) eraseInBatches(ctx context.Context, v *model.Survey, erase str
 func (s *Service) eraseParts(ctx context.Context, k *storedFigures) error {
 	outcomes := []int{markedConsent(k.questions), FindRated(k.survey, k.questions)}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var rows []model.SurveyTally
-		if err := tx.Raw(partsKept, k.survey.ID, k.tallyID(whole)).Scan(&rows).Error; err != nil {
-			return fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
-		}
-		parts, err := s.openTallies(k, rows)
+		parts, err := s.queryTallies(tx, k, partsKept, k.survey.ID, k.tallyID(whole))
 		if err != nil {
 			return err
 		}

@@ -183,10 +183,11 @@ func changeOf(c opinion.Change, name, unit string, p opinion.Pair) document.Surv
 }
 
 func periodOf(v *model.Survey) string {
-	if v.ClosedAt != nil && v.ClosedAt.Before(v.ClosesAt) {
-		return quantity.DateOf(v.OpensAt).Words() + "至" + quantity.DateOf(*v.ClosedAt).Words() + "（提前截止）"
+	period := quantity.DateOf(v.OpensAt).Words() + "至" + quantity.DateOf(v.EndsAt()).Words()
+	if v.EndsAt().Before(v.ClosesAt) {
+		period += "（提前截止）"
 	}
-	return quantity.DateOf(v.OpensAt).Words() + "至" + quantity.DateOf(v.ClosesAt).Words()
+	return period
 }
 
 func decimalText(h opinion.Hundredths) string {
@@ -222,7 +223,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 		return nil, coded, err
 	}
 	if !r.Hidden {
-		err = s.eachDecryptedResponse(ctx, v, "", func(one reply) {
+		err = s.eachResponse(s.DB.Read(ctx), v, true, "", func(one reply) {
 			coded.Rows = append(coded.Rows, codedRow(v, questions, names, one))
 			progress(int64(len(coded.Rows)), max(int64(len(coded.Rows)), r.Counted))
 		})
@@ -230,12 +231,6 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 	return r, coded, errors.Join(err, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "export", "")
 	}))
-}
-
-// eachDecryptedResponse calls fn for each valid response to a survey, with its encrypted answers, such as free text,
-// decrypted. The argument named "and" is an extra SQL condition; it applies only to a survey that is not anonymous.
-func (s *Service) eachDecryptedResponse(ctx context.Context, v *model.Survey, and string, fn func(reply)) error {
-	return s.eachResponse(s.DB.Read(ctx), v, []opinion.Question{{Sensitive: true}}, and, fn)
 }
 
 // homeWords maps the export columns that describe the respondent to their Chinese headings.

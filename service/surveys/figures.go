@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -178,7 +179,8 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 	}
 	if k.whole == nil || slices.ContainsFunc(k.entries, func(c figurelog.Change) bool { return c.Delta == "" }) {
 		k.whole, k.recounted = nil, true
-		return s.eachResponse(db, k.survey, k.questions, "", func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
+		hasSensitive := slices.ContainsFunc(k.questions, func(q opinion.Question) bool { return q.Sensitive })
+		return s.eachResponse(db, k.survey, hasSensitive, "", func(r reply) { k.countReply(r, (*opinion.Tally).Add) })
 	}
 	for _, c := range k.entries {
 		if err := s.countDelta(k, c.Delta); err != nil {
@@ -192,18 +194,21 @@ func (s *Service) countChanges(db *gorm.DB, k *storedFigures) error {
 // returns figurelog.ErrTaken if another replica has applied them meanwhile. For an anonymous survey it calls
 // storeFinalTotal instead.
 func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
-	if v.Anonymous {
-		return s.storeFinalTotal(ctx, v)
-	}
 	var read []*storedFigures
 	err := s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
 		read, err = s.readFigures(db, v)
 		return err
 	})
-	if err != nil || len(read[0].entries) == 0 {
+	if err != nil {
 		return err
 	}
 	k := read[0]
+	if v.Anonymous {
+		return s.storeFinalTotal(ctx, k)
+	}
+	if len(k.entries) == 0 {
+		return nil
+	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := figurelog.Remove(tx, subjectOf(v.ID), k.entries); err != nil {
 			return err
@@ -220,11 +225,7 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 // saveTallies adds the changes in answer counts that k has accumulated in memory to the survey's tallies in the
 // database.
 func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
-	parts := make([]string, 0, len(k.changes))
-	for part := range k.changes {
-		parts = append(parts, part)
-	}
-	slices.Sort(parts)
+	parts := slices.Sorted(maps.Keys(k.changes))
 	for some := range slices.Chunk(parts, 300) {
 		before, err := s.readTallies(tx, k, some)
 		if err != nil {
@@ -253,8 +254,14 @@ func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (ma
 	for _, part := range parts {
 		ids = append(ids, k.tallyID(part))
 	}
+	return s.queryTallies(db, k, talliesByID, ids)
+}
+
+// queryTallies runs a query for some stored tallies of a survey, and returns them as openTallies does.
+func (s *Service) queryTallies(db *gorm.DB, k *storedFigures, query string,
+	args ...any) (map[string]*opinion.Tally, error) {
 	var rows []model.SurveyTally
-	if err := db.Raw(talliesByID, ids).Scan(&rows).Error; err != nil {
+	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
 	}
 	return s.openTallies(k, rows)
@@ -298,11 +305,7 @@ func (k *storedFigures) wholeNow() *opinion.Tally {
 // tallies. A small subgroup may have no tally, to protect anonymity.
 func (s *Service) talliesBy(db *gorm.DB, k *storedFigures, by Slicing) (map[string]*opinion.Tally, error) {
 	const slicesOf = "SELECT * FROM survey_tallies WHERE id >= ? AND id < ?" // "0" is the character after "/".
-	var rows []model.SurveyTally
-	if err := db.Raw(slicesOf, k.tallyID(string(by))+"/", k.tallyID(string(by))+"0").Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the figures of survey %s: %w", k.survey.ID, err)
-	}
-	parts, err := s.openTallies(k, rows)
+	parts, err := s.queryTallies(db, k, slicesOf, k.tallyID(string(by))+"/", k.tallyID(string(by))+"0")
 	if err != nil {
 		return nil, err
 	}
@@ -341,13 +344,9 @@ AND NOT EXISTS (SELECT 1 FROM survey_tallies t WHERE t.id = CONCAT(s.id, '/` + w
 // RefreshFigures brings the stored tallies of surveys up to date, so that a request for results has few answers left to
 // count.
 func (s *Service) RefreshFigures(ctx context.Context) error {
-	changed, err := figurelog.ListSubjects(s.DB.Read(ctx), figurelog.Survey)
+	ids, err := listBehind(s.DB.Read(ctx))
 	if err != nil {
 		return err
-	}
-	var ids []string
-	for _, subject := range changed {
-		ids = append(ids, subject.ID)
 	}
 	var behind []model.Survey
 	values := map[string]any{"settled": s.Now().Add(-extensionMargin), "ids": ids}

@@ -28,7 +28,7 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 		a.tallies = map[string]*opinion.Tally{}
 		byID[a.ID] = a
 	}
-	isBehind, err := findBehind(tx)
+	behind, err := listBehind(tx)
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 		return err
 	}
 	needsRecount := func(a *askedSurvey) bool {
-		return isBehind[a.ID] ||
+		return slices.Contains(behind, a.ID) ||
 			a.tallies[whole] == nil && slices.ContainsFunc(a.estates, func(e askedEstate) bool { return e.Answered > 0 })
 	}
 	named := surveyIDs(closed, func(a *askedSurvey) bool { return !a.Anonymous && needsRecount(a) })
@@ -46,18 +46,14 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 	return s.countMissingTotals(tx, byID)
 }
 
-// findBehind reports, by survey ID, which surveys have changes that the background job has not yet applied to the
-// stored tallies.
-func findBehind(tx *gorm.DB) (map[string]bool, error) {
-	isBehind := map[string]bool{}
-	changed, err := figurelog.ListSubjects(tx, figurelog.Survey)
-	if err != nil {
-		return nil, err
-	}
+// listBehind returns the IDs of the surveys with changes that the background job has not yet applied to the stored
+// tallies.
+func listBehind(db *gorm.DB) (ids []string, _ error) {
+	changed, err := figurelog.ListSubjects(db, figurelog.Survey)
 	for _, subject := range changed {
-		isBehind[subject.ID] = true
+		ids = append(ids, subject.ID)
 	}
-	return isBehind, nil
+	return ids, err
 }
 
 // mostTalliesAtOnce is the maximum number of tally IDs in one query. It is below SQLite's limit on arguments.

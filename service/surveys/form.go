@@ -183,13 +183,9 @@ type CountedBallot struct {
 // uses the form that the household's counted ballot refers to (g.FormID). If g.FormID is empty, it uses the household's
 // most recently stored form, if any.
 func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallot) error {
-	var earlier model.SurveyResponse
-	err := tx.Raw(s.DB.Locked(responseOfParty), v.ID, g.PropertyID).Take(&earlier).Error
-	if err != nil && !errors.Is(err, gorm.ErrRecordNotFound) {
-		return fmt.Errorf("read an answer of survey %s: %w", v.ID, err)
-	}
-	if earlier.ID == g.BallotID {
-		return nil
+	earlier, err := s.lockResponse(tx, v.ID, g.PropertyID)
+	if err != nil || earlier.ID == g.BallotID {
+		return err
 	}
 	forms, err := formsOf(tx, v.ID, g.PropertyID)
 	if err != nil {
@@ -220,7 +216,7 @@ func (s *Service) SetCurrentAnswers(tx *gorm.DB, v *model.Survey, g CountedBallo
 	if err := errors.Join(tx.Create(row).Error, deleteDraft(tx, v.ID, g.ResidentID)); err != nil {
 		return fmt.Errorf("keep an answer of survey %s: %w", v.ID, err)
 	}
-	return s.recordResponse(tx, row, &earlier)
+	return s.recordResponse(tx, row, earlier)
 }
 
 const dropResponse = "DELETE FROM survey_responses WHERE survey_id = ? AND party_id = ?"

@@ -33,16 +33,11 @@ ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END`
 // homesOf returns a resident's homes in a survey's audience, each once. The relation "owner" takes precedence over any
 // other.
 func (s *Service) homesOf(tx *gorm.DB, surveyID, residentID string) ([]Home, error) {
-	var rows, out []Home
+	var rows []Home
 	if err := tx.Raw(homesOfResident, s.Now(), residentID, surveyID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find a resident's homes in survey %s: %w", surveyID, err)
 	}
-	for _, h := range rows {
-		if len(out) == 0 || out[len(out)-1].PropertyID != h.PropertyID {
-			out = append(out, h)
-		}
-	}
-	return out, nil
+	return slices.CompactFunc(rows, func(a, b Home) bool { return a.PropertyID == b.PropertyID }), nil
 }
 
 // FindForResident returns a published survey that covers a home to which the resident is bound. Otherwise it returns
@@ -122,13 +117,11 @@ func (s *Service) ListOwnResponses(ctx context.Context, caller model.Caller, v *
 	}
 	out := make([]GivenAnswers, 0, len(own))
 	for _, h := range own {
-		g := GivenAnswers{PropertyID: h.PropertyID, Label: h.Label}
-		for _, party := range there {
-			g.Answered = g.Answered || party == partyOf(v, h.PropertyID, caller.ID)
-		}
+		party := partyOf(v, h.PropertyID, caller.ID)
+		g := GivenAnswers{PropertyID: h.PropertyID, Label: h.Label, Answered: slices.Contains(there, party)}
 		g.Final = g.Answered && v.Anonymous
 		for i := range rows {
-			if rows[i].PartyID != partyOf(v, h.PropertyID, caller.ID) {
+			if rows[i].PartyID != party {
 				continue
 			}
 			if err := s.describeResponse(db, &g, &rows[i], questions, caller.ID, h.Relation); err != nil {

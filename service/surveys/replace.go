@@ -1,7 +1,6 @@
 package surveys
 
 import (
-	"errors"
 	"fmt"
 
 	"gorm.io/gorm"
@@ -13,12 +12,23 @@ import (
 
 const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND party_id = ?"
 
+// lockResponse locks and returns the response of a household or person. Its ID is empty if there is none.
+func (s *Service) lockResponse(tx *gorm.DB, surveyID, partyID string) (*model.SurveyResponse, error) {
+	var row model.SurveyResponse
+	if err := tx.Raw(s.DB.Locked(responseOfParty), surveyID, partyID).Scan(&row).Error; err != nil {
+		return nil, fmt.Errorf("read an answer of survey %s: %w", surveyID, err)
+	}
+	return &row, nil
+}
+
 // insertResponse stores the single response of a household or person, replacing an earlier one where that is allowed.
 // The caller must have locked the home's row.
 func (s *Service) insertResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyResponse) error {
-	var earlier model.SurveyResponse
-	err := tx.Raw(s.DB.Locked(responseOfParty), row.SurveyID, row.PartyID).Take(&earlier).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
+	earlier, err := s.lockResponse(tx, row.SurveyID, row.PartyID)
+	if err != nil {
+		return err
+	}
+	if earlier.ID == "" {
 		row.Version = 1
 		if err := s.flagRemark(v, row, nil); err != nil {
 			return err
@@ -26,15 +36,12 @@ func (s *Service) insertResponse(tx *gorm.DB, v *model.Survey, row *model.Survey
 		if err := tx.Create(row).Error; err != nil {
 			return fmt.Errorf("keep an answer of survey %s: %w", row.SurveyID, err)
 		}
-		return s.recordResponse(tx, row, &earlier)
+		return s.recordResponse(tx, row, earlier)
 	}
-	if err != nil {
-		return fmt.Errorf("read an answer of survey %s: %w", row.SurveyID, err)
-	}
-	if err := checkReplacement(&earlier, row); err != nil {
+	if err := checkReplacement(earlier, row); err != nil {
 		return err
 	}
-	if err := s.updateHistory(tx, &earlier, row); err != nil {
+	if err := s.updateHistory(tx, earlier, row); err != nil {
 		return err
 	}
 	// A waiting answer refers to the response that its acceptance made, and is overridden once that id is gone.
@@ -42,7 +49,7 @@ func (s *Service) insertResponse(tx *gorm.DB, v *model.Survey, row *model.Survey
 	if !overridesAccepted && row.Channel != model.SurveyAccepted {
 		row.ID = earlier.ID
 	}
-	if err := s.overwriteResponse(tx, v, &earlier, row); err != nil || !overridesAccepted {
+	if err := s.overwriteResponse(tx, v, earlier, row); err != nil || !overridesAccepted {
 		return err
 	}
 	return s.AcceptedChanged(tx, earlier.ID, false)

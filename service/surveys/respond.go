@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -302,8 +303,6 @@ func (s *Service) answersOf(row *model.SurveyResponse) (opinion.Answers, error) 
 		return nil, fmt.Errorf("open response %s: %w", row.ID, err)
 	}
 	apart, err := opinion.Decode(words)
-	for code, v := range apart {
-		answers[code] = v
-	}
+	maps.Copy(answers, apart)
 	return answers, err
 }

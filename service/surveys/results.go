@@ -185,14 +185,12 @@ func (s *Service) countVisits(db *gorm.DB, v *model.Survey, r *Results) error {
 }
 
 // eachResponse calls fn for every response that counts in a survey. The argument named "and" is an extra SQL condition,
-// which is appended to the WHERE clause. Encrypted answers are decrypted only if questions includes a sensitive
-// question. For an anonymous survey, both "and" and questions are ignored.
-func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, questions []opinion.Question, and string,
-	fn func(reply)) (err error) {
+// which is appended to the WHERE clause. Encrypted answers, such as free text, are left out unless decrypts is set.
+// For an anonymous survey, both "and" and decrypts are ignored.
+func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, decrypts bool, and string, fn func(reply)) (err error) {
 	if v.Anonymous {
 		return s.eachShownAnswer(db, v, fn)
 	}
-	open := slices.ContainsFunc(questions, func(q opinion.Question) bool { return q.Sensitive })
 	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed
 FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	if err != nil {
@@ -205,7 +203,7 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 			&row.Channel, &row.Answers, &row.Sealed); err != nil {
 			return fmt.Errorf("read the responses of survey %s: %w", v.ID, err)
 		}
-		if !open {
+		if !decrypts {
 			row.Sealed = ""
 		}
 		answers, err := s.answersOf(&row)
@@ -350,17 +348,6 @@ func hideAmong(out []Slice, of int64, member func(i int) bool) {
 	}
 	for j, hidden := range opinion.FindHiddenSlices(sizes, of) {
 		out[places[j]].Hidden = hidden
-	}
-}
-
-// ParseSlicing parses and validates the name of a dimension for breaking down survey results.
-func ParseSlicing(text string) (Slicing, error) {
-	by := Slicing(text)
-	switch by {
-	case Unsliced, ByEstate, ByBuilding, ByUnit, ByFloorGroup, ByRelation, ByChannel:
-		return by, nil
-	default:
-		return by, fault.InvalidField("query.by", "可以按小区、楼栋、单元、楼层、身份或渠道分组")
 	}
 }
 

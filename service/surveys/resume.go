@@ -98,23 +98,20 @@ func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *
 	case v.StatusAt(s.Now()) != model.SurveyOpen:
 		return nil, fault.ErrNotFound
 	}
-	var rows []model.BegunResponse
-	if err := s.DB.Read(ctx).Raw(ownDraft, v.ID, caller.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read a draft of survey %s: %w", v.ID, err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	plain, err := s.Vault.Decrypt(draftField, rows[0].Content)
+	row, err := store.One[model.BegunResponse](s.DB.Read(ctx), "a draft of survey "+v.ID, ownDraft, v.ID, caller.ID)
 	if err != nil {
-		return nil, fmt.Errorf("open draft %s: %w", rows[0].ID, err)
+		return nil, err
+	}
+	plain, err := s.Vault.Decrypt(draftField, row.Content)
+	if err != nil {
+		return nil, fmt.Errorf("open draft %s: %w", row.ID, err)
 	}
 	var content begunContent
 	if err := json.Unmarshal([]byte(plain), &content); err != nil {
-		return nil, fmt.Errorf("read draft %s: %w", rows[0].ID, err)
+		return nil, fmt.Errorf("read draft %s: %w", row.ID, err)
 	}
 	answers, err := opinion.Decode(string(content.Answers))
-	return &DraftAnswers{PropertyID: content.Home, Answers: answers, At: rows[0].UpdatedAt}, err
+	return &DraftAnswers{PropertyID: content.Home, Answers: answers, At: row.UpdatedAt}, err
 }
 
 // deleteDraft deletes a resident's draft response once the response has been submitted.

@@ -2,11 +2,9 @@ package surveys
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -31,15 +29,12 @@ type HouseholdAnswer struct {
 func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*HouseholdAnswer, error) {
 	db := s.DB.Read(ctx)
-	var rows []model.SurveyResponse
 	const query = "SELECT * FROM survey_responses WHERE survey_id = ? AND property_id = ? AND party_id = ?"
-	if err := db.Raw(query, v.ID, propertyID, propertyID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read an answer of survey %s: %w", v.ID, err)
+	row, err := store.One[model.SurveyResponse](db, "an answer of survey "+v.ID, query, v.ID, propertyID, propertyID)
+	if err != nil {
+		return nil, err
 	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	a := &HouseholdAnswer{SurveyResponse: rows[0], ScanIDs: []string{}}
+	a := &HouseholdAnswer{SurveyResponse: *row, ScanIDs: []string{}}
 	if v.MotionID != "" { // The answers came with a ballot.
 		a.AnsweredAt = model.HideTimeOfDay(a.AnsweredAt)
 	}

@@ -83,13 +83,12 @@ var questionnaires = func() workbook.List[column] {
 
 // questionPlace records where a question is in the imported workbook, with its raw cell texts.
 type questionPlace struct {
-	sheet       string
-	row         int
-	at          workbook.Columns[column]
-	options     []optionPlace
-	cells       [columns]string   // cell texts of the question's first row
-	recoded     map[string]string // maps each typed option code to its grade's code
-	ifWhat, how string
+	sheet   string
+	row     int
+	at      workbook.Columns[column]
+	options []optionPlace
+	cells   [columns]string   // cell texts of the question's first row
+	recoded map[string]string // maps each typed option code to its grade's code
 }
 
 type sheetReader struct {
@@ -148,8 +147,6 @@ func (r *sheetReader) readQuestion(row *workbook.Record[column]) {
 	for c := range columns {
 		p.cells[c] = cellText(row, c)
 	}
-	p.ifWhat = p.cells[ifColumn]
-	p.how = p.cells[equalsColumn]
 	q := opinion.Question{
 		Code: p.cells[codeColumn], Label: p.cells[labelColumn], Section: p.cells[sectionColumn],
 		Unit: p.cells[unitColumn], Matrix: p.cells[matrixColumn], Required: r.readFlag(row, requiredColumn),
@@ -246,22 +243,24 @@ func freeCode(letter string, n int, taken func(string) bool) string {
 // by their text instead of their codes.
 func (r *sheetReader) readCondition(i int) {
 	p, q := &r.places[i], &r.questions[i]
+	ifWhat := p.cells[ifColumn]
+	how := p.cells[equalsColumn]
 	switch {
-	case p.ifWhat == "" && p.how == "":
+	case ifWhat == "" && how == "":
 		return
-	case p.ifWhat == "":
+	case ifWhat == "":
 		r.addFault(*p, p.row, ifColumn, "请填写前面那道题的题号")
 		return
 	}
-	q.ShowIf = &opinion.Condition{Question: p.ifWhat, Equals: opinion.Value{Kind: opinion.Word, Text: p.how}}
-	j := slices.IndexFunc(r.questions, func(o opinion.Question) bool { return o.Code == p.ifWhat })
+	q.ShowIf = &opinion.Condition{Question: ifWhat, Equals: opinion.Value{Kind: opinion.Word, Text: how}}
+	j := slices.IndexFunc(r.questions, func(o opinion.Question) bool { return o.Code == ifWhat })
 	if j < 0 {
-		j = slices.IndexFunc(r.questions, func(o opinion.Question) bool { return o.Label == p.ifWhat })
+		j = slices.IndexFunc(r.questions, func(o opinion.Question) bool { return o.Label == ifWhat })
 	}
 	if j < 0 {
 		return
 	}
-	q.ShowIf = parseCondition(&r.questions[j], r.places[j].recodeAnswers(p.how))
+	q.ShowIf = parseCondition(&r.questions[j], r.places[j].recodeAnswers(how))
 }
 
 func answerOf(q *opinion.Question, how string) opinion.Value {

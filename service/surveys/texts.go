@@ -31,7 +31,7 @@ func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds st
 		return nil, 0, err
 	}
 	var found []TextAnswer
-	err = s.eachDecryptedResponse(ctx, v, " AND sealed <> ''", func(one reply) {
+	err = s.eachResponse(s.DB.Read(ctx), v, true, " AND sealed <> ''", func(one reply) {
 		for _, q := range questions {
 			value, given := one.answers[q.Code]
 			if q.Type != opinion.Text || !given || question != "" && q.Code != question || !strings.Contains(value.Text, holds) {

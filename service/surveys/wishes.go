@@ -7,7 +7,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
@@ -29,17 +28,6 @@ type Wishes struct {
 	Whole  WishPart
 	Kept   bool // the survey supports the requested breakdown
 	Parts  []WishPart
-}
-
-// ParseLevel parses the level (estate, building or stairwell) by which a survey's wishes are broken down.
-func ParseLevel(text string) (Slicing, error) {
-	by := Slicing(text)
-	switch by { //nolint:exhaustive // schemes have three levels
-	case Unsliced, ByEstate, ByBuilding, ByUnit:
-		return by, nil
-	default:
-		return by, fault.InvalidField("query.by", "可以按小区、楼栋或单元分组")
-	}
 }
 
 // Wishes ranks the renewal works (改造内容) that respondents asked for in a survey, in total and by the given level.

@@ -119,12 +119,10 @@ func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 	for _, s := range r.Slices {
 		b := SliceBody{Key: s.Key, Label: s.Label, Suppressed: s.Hidden, Questions: Figures(s.Questions)}
 		if s.Base > 0 {
-			base := s.Base
-			b.Base = &base
+			b.Base = &s.Base
 		}
 		if !s.Hidden {
-			n := s.Responses
-			b.Responses = &n
+			b.Responses = &s.Responses
 			if s.Base > 0 {
 				b.Rate = &s.Rate
 			}

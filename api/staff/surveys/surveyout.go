@@ -53,10 +53,7 @@ func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *s
 	SurveyPath
 	By string `query:"by" enum:"estate,building,unit" maxLength:"16"`
 }) (*api.Body[surveybody.WishesBody], error) {
-	by, err := surveys.ParseLevel(in.By)
-	if err != nil {
-		return nil, err
-	}
+	by := surveys.Slicing(in.By)
 	w, err := h.Surveys.Wishes(ctx, survey, by)
 	if err != nil {
 		return nil, err
@@ -97,10 +94,8 @@ func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *str
 	if err != nil {
 		return nil, err
 	}
-	return api.NewDownload("application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", "survey.xlsx",
-		func(w io.Writer) error {
-			return surveys.WriteBook(w, report, coded)
-		})
+	return api.NewDownload(staff.WorkbookType, "survey.xlsx",
+		func(w io.Writer) error { return surveys.WriteBook(w, report, coded) })
 }
 
 func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {

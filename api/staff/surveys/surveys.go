@@ -266,10 +266,7 @@ func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *
 	By      string `query:"by" enum:"@survey_slice" maxLength:"16"`
 	Compare string `query:"compare" maxLength:"26" doc:"the id of an earlier survey to compare with; the previous round if omitted"`
 }) (*api.Body[surveybody.ResultsBody], error) {
-	by, err := surveys.ParseSlicing(in.By)
-	if err != nil {
-		return nil, err
-	}
+	by := surveys.Slicing(in.By)
 	r, err := h.Surveys.Results(ctx, survey, by)
 	if err != nil {
 		return nil, err
