@@ -3,6 +3,7 @@ package opinion
 import (
 	"cmp"
 	"encoding/json"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -282,11 +283,7 @@ func (s *sum) median() *Hundredths {
 	if s.valid == 0 {
 		return nil
 	}
-	values := make([]Decimal, 0, len(s.numbers))
-	for v := range s.numbers {
-		values = append(values, v)
-	}
-	slices.Sort(values)
+	values := slices.Sorted(maps.Keys(s.numbers))
 	at := func(place int64) Decimal {
 		for _, v := range values {
 			if place -= s.numbers[v]; place < 0 {

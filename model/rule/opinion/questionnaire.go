@@ -341,12 +341,7 @@ func canMeetCondition(q *Question, v Value) bool {
 }
 
 func hasOption(options []Option, code string) bool {
-	for _, o := range options {
-		if o.Code == code {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(options, func(o Option) bool { return o.Code == code })
 }
 
 // Choices returns the options under which the question's answers are counted, including the implicit ones of

@@ -1,6 +1,9 @@
 package opinion
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Wish is the demand for one kind of renewal work, as measured by a survey (改造内容意愿).
 type Wish struct {
@@ -49,19 +52,7 @@ func Wishes(figures []Figure) []Wish {
 // compareWish compares two kinds of renewal work by how much a survey's respondents want them. It returns 1 if w is
 // wanted more than o, -1 if less and 0 if equally. It cross-multiplies the ratios to avoid rounding.
 func (w *Wish) compareWish(o *Wish) int {
-	if d := w.Points*o.Valid*o.most - o.Points*w.Valid*w.most; d != 0 {
-		return sign(d)
-	}
-	return sign(w.Named*o.Valid - o.Named*w.Valid)
-}
-
-func sign(n int64) int {
-	switch {
-	case n > 0:
-		return 1
-	case n < 0:
-		return -1
-	default:
-		return 0
-	}
+	byPoints := cmp.Compare(w.Points*o.Valid*o.most, o.Points*w.Valid*w.most)
+	byShare := cmp.Compare(w.Named*o.Valid, o.Named*w.Valid)
+	return cmp.Or(byPoints, byShare)
 }
