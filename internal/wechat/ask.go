@@ -3,6 +3,8 @@ package wechat
 import (
 	"context"
 	"time"
+
+	"github.com/silenceper/wechat/v2/util"
 )
 
 // busy is WeChat's errcode for «system error»: nothing was done, and the request may be retried.
@@ -31,11 +33,27 @@ func (c *Client) withToken(ctx context.Context, api string, call send) error {
 			return scrubError("token", err)
 		}
 		err = c.callWithRetry(ctx, api, token, call)
-		if again || !tokenRefused(codeOf(err)) {
+		if again || !tokenRefused(Code(err)) {
 			return err
 		}
 		c.tokens.rejectToken(token)
 	}
+}
+
+// postJSON posts request to an endpoint that the SDK does not offer, and passes the response to decode. The access
+// token is appended to address.
+func (c *Client) postJSON(ctx context.Context, api, address string, request any, decode func([]byte) error) error {
+	return c.withToken(ctx, api, func(ctx context.Context) error {
+		token, err := contextTokens{}.GetAccessTokenContext(ctx)
+		if err != nil {
+			return err
+		}
+		answer, err := util.PostJSONContext(ctx, address+token, request)
+		if err != nil {
+			return err
+		}
+		return decode(answer)
+	})
 }
 
 func tokenRefused(code int64) bool {
@@ -52,24 +70,15 @@ func (c *Client) callWithRetry(ctx context.Context, api, token string, call send
 	pause := c.pause
 	for tries := 0; ; tries++ {
 		err := scrubError(api, call(ctx))
-		if codeOf(err) != busy || tries == retries {
+		if Code(err) != busy || tries == retries {
 			c.noteOutcome(api, err)
 			return err
 		}
-		if cut := waitPause(ctx, pause); cut != nil {
-			return scrubError(api, cut)
+		select {
+		case <-ctx.Done():
+			return scrubError(api, ctx.Err())
+		case <-time.After(pause):
 		}
 		pause *= 2
-	}
-}
-
-func waitPause(ctx context.Context, pause time.Duration) error {
-	timer := time.NewTimer(pause)
-	defer timer.Stop()
-	select {
-	case <-ctx.Done():
-		return ctx.Err()
-	case <-timer.C:
-		return nil
 	}
 }

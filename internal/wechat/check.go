@@ -23,7 +23,7 @@ type accountRefusal struct {
 }
 
 func (c *Client) noteOutcome(api string, err error) {
-	if code := codeOf(err); accountCodes[code] != "" {
+	if code := Code(err); accountCodes[code] != "" {
 		c.refusals.Store(api, accountRefusal{err, c.tokens.now()})
 	}
 	if err == nil {
@@ -36,7 +36,7 @@ func (c *Client) noteOutcome(api string, err error) {
 // errors, because it accepts a cached token.
 func (c *Client) LastRefusal() (refusal error) {
 	for _, value := range c.refusals.Range {
-		if r, ok := value.(accountRefusal); ok && c.tokens.now().Sub(r.at) < time.Hour && codeOf(r.err) > codeOf(refusal) {
+		if r, ok := value.(accountRefusal); ok && c.tokens.now().Sub(r.at) < time.Hour && Code(r.err) > Code(refusal) {
 			refusal = r.err
 		}
 	}

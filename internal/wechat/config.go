@@ -1,6 +1,7 @@
 package wechat
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"log/slog"
@@ -57,9 +58,9 @@ func New(cfg Config) (*Client, error) {
 		route:   line,
 		oauth:   newOAuth(cfg),
 		ready:   cfg.AppID != "" && cfg.Secret != "",
-		timeout: orElse(cfg.Timeout, callTimeout),
-		pause:   orElse(cfg.Pause, firstRetryPause),
-		log:     cfg.Log,
+		timeout: cmp.Or(cfg.Timeout, callTimeout),
+		pause:   cmp.Or(cfg.Pause, firstRetryPause),
+		log:     cmp.Or(cfg.Log, slog.Default()),
 		trial:   cfg.Trial,
 		// The SDK puts the AppID and secret into the login URL without escaping them.
 		auth: auth.NewAuth(&mpcontext.Context{
@@ -69,9 +70,6 @@ func New(cfg Config) (*Client, error) {
 			},
 			AccessTokenContextHandle: contextTokens{},
 		}),
-	}
-	if c.log == nil {
-		c.log = slog.Default()
 	}
 	now := cfg.Now
 	if now == nil {
@@ -110,11 +108,4 @@ func (c *Client) stableToken(appID, secret string) (fetchToken, error) {
 		}
 		return value, life, err
 	}, nil
-}
-
-func orElse(d, usual time.Duration) time.Duration {
-	if d <= 0 {
-		return usual
-	}
-	return d
 }

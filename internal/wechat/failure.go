@@ -119,8 +119,8 @@ func networkFault(err error) string {
 	return "the answer cannot be read"
 }
 
-// codeOf returns the WeChat errcode in err, or 0 if there is none.
-func codeOf(err error) int64 {
+// Code returns WeChat's errcode in err, or 0 if there is none.
+func Code(err error) int64 {
 	var f *failure
 	if errors.As(err, &f) {
 		return f.code
@@ -131,7 +131,7 @@ func codeOf(err error) int64 {
 // translateError returns the user-facing error for a failed WeChat request. An errcode in refusals maps to its error;
 // any other failure is logged and wrapped in ErrUnavailable.
 func (c *Client) translateError(ctx context.Context, err error, refusals map[int64]*fault.Error) error {
-	if told, ok := refusals[codeOf(err)]; ok {
+	if told, ok := refusals[Code(err)]; ok {
 		return told
 	}
 	level := slog.LevelWarn

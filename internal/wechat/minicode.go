@@ -25,15 +25,7 @@ func (c *Client) MiniCodeOfVersion(ctx context.Context, version, scene, page str
 		Version   string `json:"env_version"`
 	}{scene, page, false, version}
 	var picture []byte
-	err := c.withToken(ctx, "code", func(ctx context.Context) error {
-		token, err := contextTokens{}.GetAccessTokenContext(ctx)
-		if err != nil {
-			return err
-		}
-		answer, err := util.PostJSONContext(ctx, codeAddress+token, ask)
-		if err != nil {
-			return err
-		}
+	err := c.postJSON(ctx, "code", codeAddress, ask, func(answer []byte) (err error) {
 		picture, err = util.HandleFileResponse(answer, "MiniCode")
 		return err
 	})

@@ -50,20 +50,12 @@ func (c *Client) Notify(ctx context.Context, n SubscribeMessage) (msgID string, 
 	for key, text := range n.Data {
 		message.Data[key] = value{text}
 	}
-	err = c.withToken(ctx, "notify", func(ctx context.Context) error {
-		token, err := contextTokens{}.GetAccessTokenContext(ctx)
-		if err != nil {
-			return err
-		}
-		answer, err := util.PostJSONContext(ctx, sendAddress+token, message)
-		if err != nil {
-			return err
-		}
+	err = c.postJSON(ctx, "notify", sendAddress, message, func(answer []byte) error {
 		var sent struct {
 			util.CommonError
 			ID json.Number `json:"msgid"`
 		}
-		err = util.DecodeWithError(answer, &sent, "Notify")
+		err := util.DecodeWithError(answer, &sent, "Notify")
 		msgID = sent.ID.String()
 		return err
 	})
@@ -71,7 +63,7 @@ func (c *Client) Notify(ctx context.Context, n SubscribeMessage) (msgID string, 
 }
 
 func classifySendError(err error) error {
-	switch code := codeOf(err); {
+	switch code := Code(err); {
 	case code == 43101:
 		return ErrNoGrant
 	case noteCodes[code] != "":
@@ -94,6 +86,3 @@ func isOutcomeUnknown(err error) bool {
 	return errors.As(err, &f) && f.api != "token" && (f.reason == "no answer in time" ||
 		f.reason == "the connection broke" || f.reason == "the answer cannot be read" || f.cause != nil)
 }
-
-// Code returns the WeChat errcode in err, or 0 if there is none.
-func Code(err error) int64 { return codeOf(err) }

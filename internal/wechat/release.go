@@ -14,19 +14,11 @@ var ErrNotReleased = errors.New("wechat: the page is not released")
 // requests a mini-program code with check_path, which WeChat generates only for a released page.
 func (c *Client) CheckReleased(ctx context.Context, page string) error {
 	request := map[string]any{"scene": "released", "page": page, "check_path": true}
-	err := c.withToken(ctx, "code", func(ctx context.Context) error {
-		token, err := contextTokens{}.GetAccessTokenContext(ctx)
-		if err != nil {
-			return err
-		}
-		answer, err := util.PostJSONContext(ctx, codeAddress+token, request)
-		if err != nil {
-			return err
-		}
-		_, err = util.HandleFileResponse(answer, "CheckReleased")
+	err := c.postJSON(ctx, "code", codeAddress, request, func(answer []byte) error {
+		_, err := util.HandleFileResponse(answer, "CheckReleased")
 		return err
 	})
-	if codeOf(err) == 41030 {
+	if Code(err) == 41030 {
 		return ErrNotReleased
 	}
 	return err

@@ -83,7 +83,7 @@ func classifyModerationError(err error) error {
 	switch {
 	case err == nil:
 		return nil
-	case cannotModerateCodes[codeOf(err)]:
+	case cannotModerateCodes[Code(err)]:
 		return errors.Join(ErrCannotModerate, err)
 	}
 	return errors.Join(ErrUnavailable, err)

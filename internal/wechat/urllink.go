@@ -22,20 +22,12 @@ func (c *Client) URLLink(ctx context.Context, page, query string) (link string, 
 		Expires  int    `json:"expire_type"` // 1: the link expires after Interval days
 		Interval int    `json:"expire_interval"`
 	}{page, query, 1, linkDays}
-	err = c.withToken(ctx, "link", func(ctx context.Context) error {
-		token, err := contextTokens{}.GetAccessTokenContext(ctx)
-		if err != nil {
-			return err
-		}
-		answer, err := util.PostJSONContext(ctx, linkAddress+token, ask)
-		if err != nil {
-			return err
-		}
+	err = c.postJSON(ctx, "link", linkAddress, ask, func(answer []byte) error {
 		var made struct {
 			util.CommonError
 			Link string `json:"url_link"`
 		}
-		err = util.DecodeWithError(answer, &made, "URLLink")
+		err := util.DecodeWithError(answer, &made, "URLLink")
 		link = made.Link
 		return err
 	})

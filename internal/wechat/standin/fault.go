@@ -92,11 +92,9 @@ func (p *Platform) nextFault(path string) (Fault, bool) {
 // applyFault injects the fault into a request, and reports whether it has thereby handled the request.
 func (f Fault) applyFault(w http.ResponseWriter, r *http.Request) bool {
 	if f.DelayMS > 0 {
-		timer := time.NewTimer(time.Duration(f.DelayMS) * time.Millisecond)
-		defer timer.Stop()
 		select {
 		case <-r.Context().Done():
-		case <-timer.C:
+		case <-time.After(time.Duration(f.DelayMS) * time.Millisecond):
 		}
 	}
 	switch {

@@ -1,6 +1,7 @@
 package standin
 
 import (
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -43,7 +44,7 @@ func checkData(data map[string]Text) *refusal {
 	if len(data) == 0 {
 		return refuseFor(47003, " data invalid")
 	}
-	names := sortedKeys(data)
+	names := slices.Sorted(maps.Keys(data))
 	if i := slices.IndexFunc(names, func(name string) bool { return !fitsType(name, data[name].Value) }); i >= 0 {
 		return refuseFor(47003, " data."+names[i]+".value invalid")
 	}

@@ -71,7 +71,7 @@ func (p *Platform) answerSend(_ *http.Request, body []byte) (any, *refusal) {
 		event := p.subscribeEvent(m.To, "subscribe_msg_sent_event", map[string]any{
 			"TemplateId": m.Template, "MsgID": strconv.FormatInt(m.ID, 10), "ErrorCode": "0", "ErrorStatus": "success",
 		})
-		p.runLater(0, func(ctx context.Context) { _ = p.deliverEvent(ctx, event) }) // a failed push is ignored
+		p.runLater(0, func(ctx context.Context) { _ = p.Push(ctx, event) }) // a failed push is ignored
 	}
 	return struct {
 		Code int    `json:"errcode"`

@@ -1,8 +1,10 @@
 package standin
 
 import (
+	"cmp"
 	_ "embed"
 	"html/template"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -39,15 +41,8 @@ func (p *Platform) servePage(w http.ResponseWriter, _ *http.Request) {
 func (p *Platform) recentScreens() []screen {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	people := make([]string, 0, len(p.users))
-	for openID := range p.users {
-		people = append(people, openID)
-	}
-	slices.SortFunc(people, func(a, b string) int {
-		if later := p.users[b].seen.Compare(p.users[a].seen); later != 0 {
-			return later
-		}
-		return strings.Compare(a, b)
+	people := slices.SortedFunc(maps.Keys(p.users), func(a, b string) int {
+		return cmp.Or(p.users[b].seen.Compare(p.users[a].seen), strings.Compare(a, b))
 	})
 	people = people[:min(len(people), peopleShown)]
 	list := make([]screen, len(people))

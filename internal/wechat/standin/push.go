@@ -119,9 +119,7 @@ func encryptPush(random [16]byte, message []byte, appID, aesKey string) (string,
 }
 
 // Push sends an event to the server. Like WeChat, it tries up to three times, until the response is "success" or empty.
-func (p *Platform) Push(ctx context.Context, event any) error { return p.deliverEvent(ctx, event) }
-
-func (p *Platform) deliverEvent(ctx context.Context, event any) (err error) {
+func (p *Platform) Push(ctx context.Context, event any) (err error) {
 	p.mu.Lock()
 	address := p.pushTo
 	p.mu.Unlock()
@@ -168,11 +166,9 @@ func (p *Platform) requestServer(ctx context.Context, method, address string, bo
 // runLater calls the given function in the background after a delay, unless the stand-in is closed first.
 func (p *Platform) runLater(wait time.Duration, do func(context.Context)) {
 	p.background.Go(func() {
-		timer := time.NewTimer(wait)
-		defer timer.Stop()
 		select {
 		case <-p.closed.Done():
-		case <-timer.C:
+		case <-time.After(wait):
 			do(p.closed)
 		}
 	})

@@ -4,8 +4,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"time"
 	"unicode/utf8"
@@ -142,7 +144,7 @@ func (p *Platform) checkPicture(r *http.Request, body []byte) (any, *refusal) {
 	}
 	send := func(ctx context.Context) {
 		for range map[bool]int{false: 1, true: 2}[mode.Twice] {
-			_ = p.deliverEvent(ctx, p.mediaEvent(trace, ask.OpenID, j)) // if the push fails, the server never gets the verdict
+			_ = p.Push(ctx, p.mediaEvent(trace, ask.OpenID, j)) // if the push fails, the server never gets the verdict
 		}
 	}
 	if mode.First {
@@ -176,18 +178,14 @@ func (p *Platform) PushVerdict(ctx context.Context, trace, suggest string, label
 	if !known {
 		return errors.New("no picture has this trace")
 	}
-	return p.deliverEvent(ctx, p.mediaEvent(trace, openID, judgement{suggest, label}))
+	return p.Push(ctx, p.mediaEvent(trace, openID, judgement{suggest, label}))
 }
 
 // Traces returns the trace ids of the pictures that were submitted for moderation.
 func (p *Platform) Traces() []string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	list := make([]string, 0, len(p.traces))
-	for trace := range p.traces {
-		list = append(list, trace)
-	}
-	return list
+	return slices.AppendSeq([]string{}, maps.Keys(p.traces))
 }
 
 func fetchAddress(ctx context.Context, address string) error {

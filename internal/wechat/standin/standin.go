@@ -124,11 +124,7 @@ func (p *Platform) Messages(openID string) []Message {
 func (p *Platform) Grant(openID, template string, messages int) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	u := p.findUser(openID)
-	if u.grants == nil {
-		u.grants = map[string]int{}
-	}
-	u.grants[template] += messages
+	p.findUser(openID).grants[template] += messages
 }
 
 // Calls returns the number of requests to a path of WeChat's API, including failed ones.
@@ -163,7 +159,7 @@ func (p *Platform) issueCode(c code) string {
 func (p *Platform) findUser(openID string) *user {
 	u := p.users[openID]
 	if u == nil {
-		u = &user{}
+		u = &user{grants: map[string]int{}}
 		p.users[openID] = u
 	}
 	u.seen = p.cfg.Now()

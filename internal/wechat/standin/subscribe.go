@@ -3,6 +3,7 @@ package standin
 import (
 	"context"
 	"errors"
+	"maps"
 	"slices"
 )
 
@@ -20,7 +21,7 @@ func (p *Platform) Subscribe(ctx context.Context, openID string, results map[str
 	}
 	return p.notifyOf(ctx, "subscribe_msg_popup_event", openID, func(u *user) []map[string]any {
 		var list []map[string]any
-		for _, template := range sortedKeys(results) {
+		for _, template := range slices.Sorted(maps.Keys(results)) {
 			u.grants[template] = max(0, u.grants[template]+map[string]int{"accept": 1}[results[template]])
 			if results[template] == "ban" {
 				u.grants[template] = 0
@@ -40,7 +41,7 @@ func (p *Platform) Unsubscribe(ctx context.Context, openID string, templates ...
 	}
 	return p.notifyOf(ctx, "subscribe_msg_change_event", openID, func(u *user) []map[string]any {
 		if len(templates) == 0 {
-			templates = sortedKeys(u.grants)
+			templates = slices.Sorted(maps.Keys(u.grants))
 		}
 		var list []map[string]any
 		for _, template := range templates {
@@ -56,9 +57,6 @@ func (p *Platform) Unsubscribe(ctx context.Context, openID string, templates ...
 func (p *Platform) notifyOf(ctx context.Context, event, openID string, change func(*user) []map[string]any) error {
 	p.mu.Lock()
 	u := p.findUser(openID)
-	if u.grants == nil {
-		u.grants = map[string]int{}
-	}
 	u.heard = true
 	list := change(u)
 	told, listens := p.subscribeEvent(openID, event, list), p.pushTo != ""
@@ -66,7 +64,7 @@ func (p *Platform) notifyOf(ctx context.Context, event, openID string, change fu
 	if !listens || len(list) == 0 {
 		return nil
 	}
-	return p.deliverEvent(ctx, told)
+	return p.Push(ctx, told)
 }
 
 // subscribeEvent returns the push payload of an event about subscribe messages.
@@ -75,15 +73,6 @@ func (p *Platform) subscribeEvent(openID, event string, list any) map[string]any
 		"ToUserName": originalID, "FromUserName": openID, "CreateTime": p.cfg.Now().Unix(), "MsgType": "event",
 		"Event": event, "List": list,
 	}
-}
-
-func sortedKeys[V any](m map[string]V) []string {
-	keys := make([]string, 0, len(m))
-	for key := range m {
-		keys = append(keys, key)
-	}
-	slices.Sort(keys)
-	return keys
 }
 
 // subscribeOrder is the control API's request with a user's answers to a subscription prompt, by template.
@@ -97,5 +86,5 @@ func (p *Platform) orderSubscribe(o subscribeOrder) (any, error) {
 }
 
 func (p *Platform) orderUnsubscribe(o subscribeOrder) (any, error) {
-	return map[string]bool{"ok": true}, p.Unsubscribe(p.closed, o.OpenID, sortedKeys(o.Results)...)
+	return map[string]bool{"ok": true}, p.Unsubscribe(p.closed, o.OpenID, slices.Sorted(maps.Keys(o.Results))...)
 }
