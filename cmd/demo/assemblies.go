@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
 	"gongdi/service/voting/ballot"
@@ -45,7 +44,7 @@ func (s *Street) assemblyOpen(ctx context.Context) error {
 // closesAgo days ago; a negative number means a day in the future.
 func (s *Street) publishAssembly(ctx context.Context, estate string, opensAgo, closesAgo int) (*model.Motion, error) {
 	s.clock.daysAgo(0)
-	today := quantity.DateOf(s.clock.Now())
+	today := s.today()
 	candidates, err := s.nominate(ctx, estate)
 	if err != nil {
 		return nil, err
@@ -118,7 +117,7 @@ func (s *Street) castMarks(ctx context.Context, m *model.Motion, pattern string)
 		switch way := pattern[i%len(pattern)]; way {
 		case '.':
 		case 'w':
-			err = s.castMarksOnPhone(ctx, m, door, marks)
+			err = s.castOnPhone(ctx, m, door, ballot.Vote{Marks: marks})
 		case 'x':
 			marks[3].Choice, marks[3].Options = vote.Invalid, nil
 			fallthrough
@@ -152,19 +151,10 @@ func marksOf(m *model.Motion, n int) []vote.Mark {
 	return marks
 }
 
-func (s *Street) castMarksOnPhone(ctx context.Context, m *model.Motion, door doors.Door, marks []vote.Mark) error {
-	r, bound, err := s.bindOwner(ctx, m, door)
-	if err != nil || !bound {
-		return err
-	}
-	_, err = s.Voting.Ballots.Cast(ctx, r.caller, ballot.Vote{MotionID: m.ID, VoterID: door.ID, Marks: marks})
-	return err
-}
-
 func (s *Street) enterMarks(ctx context.Context, m *model.Motion, door doors.Door, marks []vote.Mark,
 	checked bool) error {
 	_, err := s.Voting.Ballots.EnterPaper(ctx, s.clerk, ballot.Paper{MotionID: m.ID, VoterID: door.ID,
-		Channel: vote.Paper, Choice: vote.Abstain, Marks: marks, SignedOn: quantity.DateOf(s.clock.Now())})
+		Channel: vote.Paper, Choice: vote.Abstain, Marks: marks, SignedOn: s.today()})
 	if err != nil || !checked {
 		return err
 	}

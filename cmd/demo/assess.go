@@ -4,14 +4,13 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
 )
 
 // FreezeAssessment stores last month's performance scores (考核) of departments and communities as final (定稿). One
 // department then objects and its objection is upheld, so a second version of the scores is stored.
 func (s *Street) FreezeAssessment(ctx context.Context) error {
-	today := quantity.DateOf(s.clock.Now())
+	today := s.today()
 	lastDay := (today[:8] + "01").AddDays(-1)
 	month, err := assess.ParsePeriod(string(lastDay[:7]))
 	if err != nil {

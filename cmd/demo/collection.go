@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 )
@@ -18,7 +17,7 @@ func (s *Street) runCollection(ctx context.Context) error {
 	}
 	c, err := s.Collections.CreateCollection(ctx, s.clerk, model.Collection{
 		ScopeType: model.ScopeUnit, ScopeID: unit, Title: "楼道整修和单元门更换", Basis: collect.PerHome, Amount: 800_00,
-		DueOn: quantity.DateOf(s.clock.Now()).AddDays(30), Target: 70_00,
+		DueOn: s.today().AddDays(30), Target: 70_00,
 	}, nil)
 	if err != nil {
 		return err

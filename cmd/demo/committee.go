@@ -5,7 +5,6 @@ import (
 	"fmt"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
 	"gongdi/service/committees"
@@ -28,7 +27,7 @@ func (s *Street) foundCommittee(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	today := quantity.DateOf(s.clock.Now())
+	today := s.today()
 	preparers := []committees.Preparer{{Name: "演示账号", Role: "leader"}, {Name: candidates[0].Label, Role: "owner"},
 		{Name: candidates[5].Label, Role: "owner"}}
 	for i, step := range []committee.Step{committee.Applied, committee.Prepared, committee.Posted} {
@@ -48,7 +47,7 @@ func (s *Street) foundCommittee(ctx context.Context) error {
 		return fmt.Errorf("%s has elected nobody", e.Name)
 	}
 	s.clock.daysAgo(21)
-	on := quantity.DateOf(s.clock.Now())
+	on := s.today()
 	return s.Committees.FormCommittee(ctx, s.clerk, e, committees.FirstMeeting{
 		On: on, Place: "社区党群服务中心", TermEndsOn: page.Rules.LatestTermEnd(on),
 		Director: page.Elected.People[0].Key, Deputies: []string{page.Elected.People[1].Key},
@@ -96,7 +95,7 @@ func (s *Street) electCommittee(ctx context.Context, candidates []model.Option) 
 	const passedOver = "6656-4635-6546-" // the candidate whom each voter leaves out; a dash means no vote
 	for i, door := range voters {
 		p := ballot.Paper{MotionID: m.ID, VoterID: door.ID, Channel: vote.Paper, Choice: vote.Agree,
-			SignedOn: quantity.DateOf(s.clock.Now())}
+			SignedOn: s.today()}
 		left := string(passedOver[i%len(passedOver)])
 		if left == "-" {
 			continue

@@ -52,13 +52,8 @@ func (s *Street) bookContribution(ctx context.Context, c contribution, number in
 	if err := s.bookFor(ctx, s.Funds.Receive, &pledged.Pledge, c.received); err != nil {
 		return err
 	}
-	v, err := s.Funds.Spend(ctx, s.clerk, p, funds.Entry{
-		Source: c.source, Amount: c.spent, OnDate: quantity.DateOf(s.clock.Now()),
+	return s.spend(ctx, p, funds.Entry{
+		Source: c.source, Amount: c.spent,
 		Reference: fmt.Sprintf("发票01%02d", number), Note: c.use, Payee: "演示建筑公司",
 	})
-	if err != nil {
-		return err
-	}
-	_, err = s.Funds.Check(ctx, s.colleague, v)
-	return err
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/service/notices"
 )
@@ -41,7 +40,7 @@ var builtDaysAgo = map[model.Step]int{"intents": 39, "scheme": 38, "vote": 17, "
 // recordBuiltLift records all official steps of a lift that is already in service. The caller must have set the clock
 // to 5 days ago.
 func (s *Street) recordBuiltLift(ctx context.Context, p *model.LiftPlan) error {
-	today := quantity.DateOf(s.clock.Now()).AddDays(5)
+	today := s.today().AddDays(5)
 	for _, rule := range model.Steps {
 		row := model.LiftStep{Step: rule.Code, BegunOn: today.AddDays(-6)}
 		if days, isDone := builtDaysAgo[rule.Code]; isDone {

@@ -8,6 +8,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/lifts"
+	"gongdi/service/voting"
 )
 
 // liftVariants seeds three rival plans for one stairwell's lift, each with another way to share the cost, and posts the
@@ -97,7 +98,7 @@ func (s *Street) signHalf(ctx context.Context) error {
 			continue
 		}
 		d := lifts.Declaration{PropertyID: own.PropertyID, Version: p.Version, Kind: model.LiftAgreement, Accept: true,
-			SignedOn: quantity.DateOf(s.clock.Now())}
+			SignedOn: s.today()}
 		if err := s.signHome(ctx, p, d); err != nil {
 			return err
 		}
@@ -124,7 +125,7 @@ func (s *Street) liftSteps(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	today := quantity.DateOf(s.clock.Now())
+	today := s.today()
 	for _, step := range []struct {
 		row    model.LiftStep
 		papers []string
@@ -154,4 +155,13 @@ func (s *Street) signHome(ctx context.Context, p *model.LiftPlan, d lifts.Declar
 		return err
 	}
 	return s.Lifts.ConfirmSheet(ctx, s.colleague, p.ID, sheet)
+}
+
+// publishLiftMotion publishes a stairwell's vote on a lift. It opens in 16 days and closes in closesIn days.
+func (s *Street) publishLiftMotion(ctx context.Context, unit, label, text string, closesIn int) (*model.Motion, error) {
+	now := s.clock.Now()
+	return s.publishMotion(ctx, "", voting.Draft{
+		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: label + "加装电梯",
+		Text: text, OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, closesIn),
+	})
 }

@@ -55,7 +55,7 @@ func (s *Street) liftMoney(ctx context.Context) error {
 			pledged, err = s.Funds.Enter(ctx, s.clerk, p, funds.Draft{
 				Contributor: model.Household, PropertyID: own.PropertyID,
 				Parts: []model.PledgePart{{Source: model.Cash, Amount: own.Fen}}, Most: to.most,
-				DueOn: quantity.DateOf(s.clock.Now()).AddDays(5),
+				DueOn: s.today().AddDays(5),
 			})
 		}
 		if err == nil && to.withdraw {
@@ -71,7 +71,9 @@ func (s *Street) liftMoney(ctx context.Context) error {
 			return err
 		}
 	}
-	return s.bookExpenses(ctx, p)
+	return s.spend(ctx, p, funds.Entry{
+		Source: model.Cash, Amount: 300_000, Reference: "发票0001", Note: "地质勘察费", Payee: "勘察单位",
+	})
 }
 
 type enterVoucherFunc func(context.Context, model.Caller, *model.Pledge, funds.Entry) (*model.Voucher, error)
@@ -79,7 +81,7 @@ type enterVoucherFunc func(context.Context, model.Caller, *model.Pledge, funds.E
 // bookFor books a money voucher (凭证) of the given amount against a pledge (认缴). The clerk creates it through the
 // function enter, and a colleague checks it.
 func (s *Street) bookFor(ctx context.Context, enter enterVoucherFunc, p *model.Pledge, fen quantity.Fen) error {
-	v, err := enter(ctx, s.clerk, p, funds.Entry{Amount: fen, OnDate: quantity.DateOf(s.clock.Now()),
+	v, err := enter(ctx, s.clerk, p, funds.Entry{Amount: fen, OnDate: s.today(),
 		Reference: "回单" + p.Label + strconv.FormatInt(int64(fen), 10)})
 	if err != nil {
 		return err
@@ -88,11 +90,10 @@ func (s *Street) bookFor(ctx context.Context, enter enterVoucherFunc, p *model.P
 	return err
 }
 
-func (s *Street) bookExpenses(ctx context.Context, p *funds.Purpose) error {
-	v, err := s.Funds.Spend(ctx, s.clerk, p, funds.Entry{
-		Source: model.Cash, Amount: 300_000, OnDate: quantity.DateOf(s.clock.Now()), Reference: "发票0001",
-		Note: "地质勘察费", Payee: "勘察单位",
-	})
+// spend enters an expense of today, and has the colleague check it.
+func (s *Street) spend(ctx context.Context, p *funds.Purpose, e funds.Entry) error {
+	e.OnDate = s.today()
+	v, err := s.Funds.Spend(ctx, s.clerk, p, e)
 	if err != nil {
 		return err
 	}

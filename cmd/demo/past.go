@@ -25,9 +25,6 @@ const (
 func (s *Street) SeedPastYear(ctx context.Context) {
 	err := s.fillYear(ctx)
 	if err == nil {
-		err = s.FreezeAssessment(ctx)
-	}
-	if err == nil {
 		err = s.releaseMemory(ctx)
 	}
 	if err != nil && ctx.Err() == nil {
@@ -43,6 +40,7 @@ func (s *Street) releaseMemory(ctx context.Context) error {
 	return s.DB.ReleaseCache(ctx)
 }
 
+// fillYear writes the past year of the second street, and then freezes the assessment of last month.
 func (s *Street) fillYear(ctx context.Context) error {
 	now := s.clock.now()
 	history, err := county.Fill(ctx, s.DB, s.Voting.Base, county.Size{
@@ -70,5 +68,5 @@ func (s *Street) fillYear(ctx context.Context) error {
 		}
 		time.Sleep(pastEvery)
 	}
-	return nil
+	return s.FreezeAssessment(ctx)
 }

@@ -122,23 +122,15 @@ func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []
 // WeChat stand-in confirms. The home must be in an estate of the list smallEstates. It returns the account and the id
 // of the link.
 func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
-	request binding.BindRequest) (r resident, _ string, _ error) {
+	request binding.BindRequest) (r resident, id string, err error) {
 	home := door.Properties[0]
 	r.openID = fmt.Sprintf("demo-answerer-%02d", len(s.answerers)+1)
 	s.answerers = append(s.answerers, r.openID)
-	_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode(r.openID), "演示手机")
-	if err != nil {
+	if r.caller, err = s.logIn(ctx, r.openID); err != nil {
 		return r, "", err
 	}
-	r.caller = model.Caller{Kind: model.ResidentSession, ID: person.ID}
 	request.PropertyID = home.PropertyID
 	request.PhoneCode = s.platform.PhoneCode(r.openID, s.listed[estate+home.Label].phone)
-	if request.PrivacyVersion, _, err = s.Identity.ShowPrivacy(ctx, "", ""); err != nil {
-		return r, "", err
-	}
-	b, err := s.Bindings.Bind(ctx, r.caller, request)
-	if err != nil {
-		return r, "", err
-	}
-	return r, b.ID, nil
+	id, err = s.bind(ctx, r.caller, request)
+	return r, id, err
 }

@@ -113,7 +113,7 @@ func (s *Street) underConstruction(ctx context.Context) error {
 		words      string
 	}{{12, 15_00, 10_00, "管沟开挖"}, {5, 32_50, 20_00, "1栋管道敷设"}, {1, 41_00, 30_00, "2栋管道敷设，屋面清理"}} {
 		s.clock.daysAgo(day.ago)
-		r := model.ProjectReport{OnDate: quantity.DateOf(s.clock.Now()), WorksDone: day.done, Paid: day.paid,
+		r := model.ProjectReport{OnDate: s.today(), WorksDone: day.done, Paid: day.paid,
 			Words: day.words}
 		photo, err := s.uploadSketch(ctx, day.done)
 		if err != nil {

@@ -27,9 +27,6 @@ func (s *Street) Save(ctx context.Context, folder string) error {
 	if err := s.fillYear(ctx); err != nil {
 		return err
 	}
-	if err := s.FreezeAssessment(ctx); err != nil {
-		return err
-	}
 	saved := savedStreet{Logins: s.logins, First: s.first, Trial: s.Trial, OpenIDs: s.answerers}
 	for _, r := range s.phones {
 		saved.OpenIDs = append(saved.OpenIDs, r.openID)

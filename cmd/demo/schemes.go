@@ -89,7 +89,7 @@ func (s *Street) createSchemes(ctx context.Context) error {
 	s.clock.daysAgo(1)
 	second := unitScheme
 	second.lines = append([]scheme.Line{plannedLine("lighting", 14_00, 4_200_00)}, second.lines...)
-	_, err = s.Schemes.Revise(ctx, s.clerk, shown.ID, second.toDraft(quantity.DateOf(s.clock.Now()).AddDays(30),
+	_, err = s.Schemes.Revise(ctx, s.clerk, shown.ID, second.toDraft(s.today().AddDays(30),
 		"采纳居民建议，增加楼道照明"))
 	return err
 }
@@ -136,7 +136,7 @@ func (s *Street) buildingPassed(ctx context.Context) error {
 // publishScheme creates a renewal scheme and publishes its first version, with a publicity period of 10 days.
 func (s *Street) publishScheme(ctx context.Context, kind model.ScopeType, place string,
 	d demoScheme) (*model.Scheme, error) {
-	draft := d.toDraft(quantity.DateOf(s.clock.Now()).AddDays(60), "")
+	draft := d.toDraft(s.today().AddDays(60), "")
 	if kind == model.ScopeEstate {
 		drawing, err := s.uploadSketch(ctx, project.AllDone)
 		if err != nil {

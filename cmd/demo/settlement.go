@@ -4,11 +4,9 @@ import (
 	"context"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
-	"gongdi/service/voting"
 )
 
 // liftSettled seeds a lift that cost less than was agreed. Its final account (结算) is confirmed, and half of its homes
@@ -76,11 +74,7 @@ func (s *Street) publishLiftVote(ctx context.Context, unit string) (*lifts.Plan,
 	if err := s.publiciseLift(ctx, &p.Plan); err != nil {
 		return nil, nil, err
 	}
-	now := s.clock.Now()
-	m, err := s.publishMotion(ctx, "", voting.Draft{
-		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: p.Plan.UnitLabel + "加装电梯",
-		Text: "是否同意在本单元加装电梯一部，方案见公示。", OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, 18),
-	})
+	m, err := s.publishLiftMotion(ctx, unit, p.Plan.UnitLabel, "是否同意在本单元加装电梯一部，方案见公示。", 18)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -128,12 +122,8 @@ func (s *Street) payForLift(ctx context.Context, plan *lifts.Plan) error {
 		{Source: model.Cash, Amount: plan.As.ToShare, Reference: "发票0101", Note: "电梯设备和土建"},
 		{Source: model.Fiscal, Amount: 7_864_000, Reference: "发票0102", Note: "管线迁改和检验"},
 	} {
-		e.OnDate, e.Payee = quantity.DateOf(s.clock.Now()), "施工单位"
-		v, err := s.Funds.Spend(ctx, s.clerk, p, e)
-		if err != nil {
-			return err
-		}
-		if _, err := s.Funds.Check(ctx, s.colleague, v); err != nil {
+		e.Payee = "施工单位"
+		if err := s.spend(ctx, p, e); err != nil {
 			return err
 		}
 	}

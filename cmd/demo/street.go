@@ -12,7 +12,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/wechat/standin"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
 	"gongdi/service/assessment"
@@ -100,7 +99,7 @@ func (s *Street) importRoster(ctx context.Context) error {
 		return err
 	}
 	list := bytes.NewReader(demoRoster)
-	_, err := roster.Read(ctx, list, int64(len(demoRoster)), roster.Options{Today: quantity.DateOf(s.clock.Now()),
+	_, err := roster.Read(ctx, list, int64(len(demoRoster)), roster.Options{Today: s.today(),
 		BuiltThrough: 2000}, func(r roster.Row) error {
 		s.owners[r.Estate+r.Label()] = r.Owners
 		return nil
@@ -189,15 +188,12 @@ func (s *Street) assignGrid(ctx context.Context, id string) error {
 // liftSealed seeds a sealed owners' vote in which one stairwell approved a lift.
 func (s *Street) liftSealed(ctx context.Context) error {
 	s.clock.daysAgo(38)
-	now := s.clock.Now()
 	unit, err := s.findStairwell(ctx, "供电局家属院")
 	if err != nil {
 		return err
 	}
-	m, err := s.publishMotion(ctx, "供电局家属院", voting.Draft{
-		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: "供电局家属院1栋1单元加装电梯",
-		Text: "是否同意在1栋1单元加装电梯一部，方案见公示。费用分摊另行签订协议。", OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, 30),
-	})
+	m, err := s.publishLiftMotion(ctx, unit, "供电局家属院1栋1单元",
+		"是否同意在1栋1单元加装电梯一部，方案见公示。费用分摊另行签订协议。", 30)
 	if err != nil {
 		return err
 	}
@@ -234,15 +230,11 @@ func (s *Street) schemeOpen(ctx context.Context) error {
 // liftScheduled seeds a vote on a lift that is published but not open yet.
 func (s *Street) liftScheduled(ctx context.Context) error {
 	s.clock.daysAgo(0.1)
-	now := s.clock.Now()
 	unit, err := s.findStairwell(ctx, "石岭小区")
 	if err != nil {
 		return err
 	}
-	_, err = s.publishMotion(ctx, "石岭小区", voting.Draft{
-		ScopeType: model.ScopeUnit, ScopeID: unit, Kind: model.Special, Subject: "lift", Title: "石岭小区1栋1单元加装电梯",
-		Text: "是否同意在1栋1单元加装电梯一部。", OpensAt: now.AddDate(0, 0, 16), ClosesAt: now.AddDate(0, 0, 30),
-	})
+	_, err = s.publishLiftMotion(ctx, unit, "石岭小区1栋1单元", "是否同意在1栋1单元加装电梯一部。", 30)
 	return err
 }
 
@@ -392,7 +384,8 @@ func (s *Street) castBallots(ctx context.Context, m *model.Motion, phoneEvery in
 		}
 		onPhone := mark == 'b' || phoneEvery > 0 && i%phoneEvery == 0 && choice != vote.Invalid
 		if onPhone {
-			if err := s.castOnPhone(ctx, m, door, choice); err != nil {
+			answer := ballot.Vote{Choice: choice, Items: tickedItems(m, door.Position)}
+			if err := s.castOnPhone(ctx, m, door, answer); err != nil {
 				return err
 			}
 		}
@@ -410,7 +403,7 @@ func (s *Street) castBallots(ctx context.Context, m *model.Motion, phoneEvery in
 
 func (s *Street) enterPaper(ctx context.Context, m *model.Motion, door doors.Door, choice vote.Choice) error {
 	p := ballot.Paper{MotionID: m.ID, VoterID: door.ID, Channel: vote.Paper, Choice: choice,
-		SignedOn: quantity.DateOf(s.clock.Now())}
+		SignedOn: s.today()}
 	if choice == vote.Invalid {
 		p.InvalidReason = model.InvalidSpoiled
 	} else {
@@ -425,13 +418,14 @@ func (s *Street) enterPaper(ctx context.Context, m *model.Motion, door doors.Doo
 	return err
 }
 
-func (s *Street) castOnPhone(ctx context.Context, m *model.Motion, door doors.Door, choice vote.Choice) error {
+func (s *Street) castOnPhone(ctx context.Context, m *model.Motion, door doors.Door, answer ballot.Vote) error {
 	r, ok, err := s.bindOwner(ctx, m, door)
 	if err != nil || !ok {
 		return err
 	}
-	_, err = s.Voting.Ballots.Cast(ctx, r.caller, ballot.Vote{MotionID: m.ID, VoterID: door.ID, Choice: choice,
-		Items: tickedItems(m, door.Position)})
+	answer.MotionID = m.ID
+	answer.VoterID = door.ID
+	_, err = s.Voting.Ballots.Cast(ctx, r.caller, answer)
 	return err
 }
 
@@ -461,20 +455,34 @@ func (s *Street) bindOwner(ctx context.Context, m *model.Motion, door doors.Door
 	r, known := s.phones[owner.Document]
 	if !known {
 		r.openID = fmt.Sprintf("demo-resident-%03d", len(s.phones)+1)
-		_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode(r.openID), "演示手机")
+		caller, err := s.logIn(ctx, r.openID)
 		if err != nil {
 			return resident{}, false, err
 		}
-		r.caller = model.Caller{Kind: model.ResidentSession, ID: person.ID}
+		r.caller = caller
 		s.phones[owner.Document] = r
 	}
-	version, _, err := s.Identity.ShowPrivacy(ctx, "", "")
-	if err != nil {
-		return resident{}, false, err
-	}
-	_, err = s.Bindings.Bind(ctx, r.caller, binding.BindRequest{
+	_, err := s.bind(ctx, r.caller, binding.BindRequest{
 		PropertyID: home.PropertyID, Name: owner.Name, IDLast6: owner.Document[len(owner.Document)-6:],
-		Relation: model.RelationOwner, PrivacyVersion: version,
+		Relation: model.RelationOwner,
 	})
 	return r, err == nil, err
+}
+
+// logIn logs a resident in through the WeChat stand-in.
+func (s *Street) logIn(ctx context.Context, openID string) (model.Caller, error) {
+	_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode(openID), "演示手机")
+	return model.Caller{Kind: model.ResidentSession, ID: person.ID}, err
+}
+
+// bind accepts the privacy notice, requests a binding and returns its id.
+func (s *Street) bind(ctx context.Context, caller model.Caller, request binding.BindRequest) (_ string, err error) {
+	if request.PrivacyVersion, _, err = s.Identity.ShowPrivacy(ctx, "", ""); err != nil {
+		return "", err
+	}
+	b, err := s.Bindings.Bind(ctx, caller, request)
+	if err != nil {
+		return "", err
+	}
+	return b.ID, nil
 }

@@ -64,20 +64,17 @@ func (s *Street) awaitVisitor(ctx context.Context, home *model.Property) error {
 // askToBind seeds a binding request (绑定) for the office to decide, from a buyer who is not on the owners' list yet.
 func (s *Street) askToBind(ctx context.Context) error {
 	s.clock.daysAgo(0.5)
-	_, person, err := s.Identity.LogInResident(ctx, s.platform.LoginCode("demo-applicant"), "演示手机")
+	caller, err := s.logIn(ctx, "demo-applicant")
 	if err != nil {
 		return err
 	}
 	request := binding.BindRequest{Name: "演示买主", Relation: model.RelationOwner,
 		Details: binding.Details{ContactPhone: "19908579999"}}
-	if request.PrivacyVersion, _, err = s.Identity.ShowPrivacy(ctx, "", ""); err != nil {
-		return err
-	}
 	err = s.DB.Read(ctx).Raw("SELECT id FROM properties WHERE estate_id = ? ORDER BY sort_key", s.estates["酒厂宿舍"]).
 		Row().Scan(&request.PropertyID)
 	if err != nil {
 		return err
 	}
-	_, err = s.Bindings.Bind(ctx, model.Caller{Kind: model.ResidentSession, ID: person.ID}, request)
+	_, err = s.bind(ctx, caller, request)
 	return err
 }
