@@ -181,20 +181,13 @@ func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) 
 }
 
 const (
-	// filesOf selects the files attached to one object, oldest first. The + before created_at stops SQLite from using an
-	// index for the ordering, which would make it read all files of that object type.
-	filesOf = "SELECT * FROM files WHERE about_type = ? AND about_id = ? ORDER BY +created_at, id"
 	ownFile = "SELECT * FROM files WHERE id = ? AND owner_kind = ? AND owner_id = ?"
 	fileOf  = "SELECT * FROM files WHERE id = ? AND about_type = ? AND about_id = ?"
 )
 
 // List returns the files attached to a record, in upload order.
 func List(db *gorm.DB, about model.About) ([]model.File, error) {
-	var rows []model.File
-	if err := db.Raw(filesOf, about.Type, about.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the files of %s %s: %w", about.Type, about.ID, err)
-	}
-	return rows, nil
+	return ListOf(db, about.Type, []string{about.ID})
 }
 
 // IDsOf returns the ids of the files attached to the given records of one type, keyed by record id and in upload order.
@@ -213,6 +206,8 @@ func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
 	if len(ids) == 0 {
 		return nil, nil
 	}
+	// The + before created_at stops SQLite from using an index for the ordering, which would make it read all files of
+	// that object type.
 	err := db.Raw("SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY +created_at, id", aboutType,
 		ids).Scan(&rows).Error
 	if err != nil {
@@ -248,28 +243,17 @@ func (s *Service) fileOf(ctx context.Context, about model.About, id string) (*mo
 }
 
 func (s *Service) findFile(ctx context.Context, id, query string, args ...any) (*model.File, error) {
-	var rows []model.File
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find file %s: %w", id, err)
-	}
-	if len(rows) == 0 || rows[0].AboutType == discarded {
+	f, err := store.One[model.File](s.DB.Read(ctx), "file "+id, query, args...)
+	if err == nil && f.AboutType == discarded {
 		return nil, fault.ErrNotFound
 	}
-	return &rows[0], nil
+	return f, err
 }
 
 // Find returns the row of a file that is attached to any record. The caller must already have checked that the user may
 // see the file.
 func (s *Service) Find(ctx context.Context, id string) (*model.File, error) {
-	var rows []model.File
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM files WHERE id = ? AND about_type NOT IN ('', ?)", id,
-		discarded).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find file %s: %w", id, err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return s.findFile(ctx, id, "SELECT * FROM files WHERE id = ? AND about_type <> ''", id)
 }
 
 // discarded is the about_type of files that are to be removed. Such a file cannot be attached again.

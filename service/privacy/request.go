@@ -102,14 +102,12 @@ func addPapers(db *gorm.DB, asked []DecryptedRequest) error {
 
 // CheckRequestVisible returns a not-found error unless the data correction request is in the caller's area.
 func (s *Service) CheckRequestVisible(ctx context.Context, caller model.Caller, id string) error {
-	var areas []string
-	if err := s.DB.Read(ctx).Raw("SELECT area_code FROM data_requests WHERE id = ?", id).Scan(&areas).Error; err != nil {
-		return fmt.Errorf("find request %s: %w", id, err)
-	}
-	if len(areas) == 0 || !caller.Covers(areas[0]) {
+	const query = "SELECT area_code FROM data_requests WHERE id = ?"
+	r, err := store.One[model.DataRequest](s.DB.Read(ctx), "request "+id, query, id)
+	if err == nil && !caller.Covers(r.AreaCode) {
 		return fault.ErrNotFound
 	}
-	return nil
+	return err
 }
 
 // AnswerRequest stores the answer to a data correction request, and notifies the resident that the data was corrected,

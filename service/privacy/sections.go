@@ -162,7 +162,7 @@ func formatFlag(yes, no string) format {
 }
 
 func formatDay(text string, _ record) string {
-	return quantity.Date(text).Start().In(quantity.Shanghai).Format("2006年1月2日")
+	return quantity.Date(text).Words()
 }
 
 func formatDevice(text string, _ record) string { return identity.NameDevice(text) }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -59,14 +57,12 @@ func (s *Service) Accounts(ctx context.Context, by model.Caller, offset, limit i
 	if by.Kind != model.StaffSession || by.AreaCode == "" {
 		return nil, 0, nil
 	}
-	query := s.DB.Read(ctx).Model(&model.Staff{}).Where("area_code BETWEEN ?", access.Area(by.AreaCode))
-	var total int64
-	if err := query.Session(&gorm.Session{}).Count(&total).Error; err != nil {
-		return nil, 0, fmt.Errorf("count accounts: %w", err)
-	}
-	var rows []model.Staff
-	if err := query.Order("username").Offset(offset).Limit(limit).Find(&rows).Error; err != nil {
-		return nil, 0, fmt.Errorf("list accounts: %w", err)
+	rows, total, err := store.Page[model.Staff](s.DB.Read(ctx), store.List{
+		Of: "accounts", Columns: "*", From: "FROM staff WHERE area_code BETWEEN ?", Order: "username",
+		Args: []any{access.Area(by.AreaCode)},
+	}, offset, limit)
+	if err != nil {
+		return nil, 0, err
 	}
 	accounts, err := s.newAccountViews(ctx, rows)
 	return accounts, total, err

@@ -2,12 +2,10 @@ package identity
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -20,12 +18,8 @@ var (
 // ChangePassword changes the caller's own password and ends their other sessions. It requires the old password; a wrong
 // one counts as a failed login.
 func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, password string) error {
-	account, err := s.readAccount(ctx, caller.ID)
+	account, err := s.reauthenticate(ctx, caller, old, ErrOldPasswordWrong.At("body.old_password", "请重新输入"))
 	if err != nil {
-		return err
-	}
-	c := loginAttempt{account: account, subject: s.lockSubject(account.Username), caller: caller}
-	if err := s.checkPassword(ctx, c, old, ErrOldPasswordWrong.At("body.old_password", "请重新输入")); err != nil {
 		return err
 	}
 	if old == password {
@@ -41,22 +35,10 @@ func (s *Service) ChangePassword(ctx context.Context, caller model.Caller, old, 
 	if err != nil {
 		return err
 	}
-	defer s.recent.Clear()
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		now, err := s.lockAccount(tx, caller.ID)
-		if err != nil {
-			return err
-		}
+	return s.changeOwnAccount(ctx, caller, "change_password", func(tx *gorm.DB, now model.Staff) error {
 		if now.PasswordHash != account.PasswordHash || now.DisabledAt != nil {
 			return ErrTokenInvalid // The account was changed meanwhile, which ended this session.
 		}
-		if err := s.setPassword(tx, now, hash, false, caller.SessionID); err != nil {
-			return err
-		}
-		return s.Audit.Record(ctx, tx, ownEntry(caller, "change_password"))
+		return s.setPassword(tx, now, hash, false, caller.SessionID)
 	})
-	if err != nil {
-		return fmt.Errorf("change a password: %w", err)
-	}
-	return nil
 }

@@ -96,14 +96,10 @@ func Telephone(db *gorm.DB, areaCode string) (string, error) {
 // street has an address. The telephone number is the one that Telephone returns.
 func FindOffice(db *gorm.DB, areaCode string) (*model.Area, error) {
 	const query = "SELECT * FROM areas WHERE code = ? OR code = ? AND address <> '' ORDER BY address = '', code DESC"
-	var offices []model.Area
-	if err := db.Raw(query, areaCode, model.StreetOf(areaCode)).Scan(&offices).Error; err != nil {
-		return nil, fmt.Errorf("find the office of area %s: %w", areaCode, err)
+	office, err := store.One[model.Area](db, "the office of area "+areaCode, query, areaCode, model.StreetOf(areaCode))
+	if err != nil {
+		return nil, err
 	}
-	if len(offices) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	telephone, err := Telephone(db, areaCode)
-	offices[0].Telephone = telephone
-	return &offices[0], err
+	office.Telephone, err = Telephone(db, areaCode)
+	return office, err
 }

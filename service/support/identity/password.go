@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -53,11 +54,8 @@ func checkPassword(location, password, username string, role model.Role) error {
 		return ErrPasswordWeak.At(location, "密码应包含大写字母、小写字母、数字、其他字符中的至少三种")
 	case strings.Contains(lower, username):
 		return ErrPasswordWeak.At(location, "密码不能包含用户名")
-	}
-	for _, known := range commonPasswords {
-		if lower == known {
-			return ErrPasswordWeak.At(location, "这个密码太常见，容易被猜到")
-		}
+	case slices.Contains(commonPasswords, lower):
+		return ErrPasswordWeak.At(location, "这个密码太常见，容易被猜到")
 	}
 	return nil
 }

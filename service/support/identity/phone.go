@@ -101,10 +101,7 @@ func FindResident(db *gorm.DB, id string) (*model.Resident, error) {
 
 // HoldResident locks a resident's row until the transaction ends, and returns it.
 func HoldResident(db *store.DB, tx *gorm.DB, id string) (*model.Resident, error) {
-	if err := db.LockRows(tx, "residents", "id = ?", id); err != nil {
-		return nil, err
-	}
-	return FindResident(tx, id)
+	return store.LockOne[model.Resident](db, tx, "resident", "residents", id)
 }
 
 // ResidentsByPhone returns the IDs of the residents who have verified the phone number with the given search hash,

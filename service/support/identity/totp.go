@@ -48,7 +48,7 @@ type Enrolment struct {
 // OfferTOTP verifies the caller's password and generates a TOTP secret (动态口令) for their account. The secret has no
 // effect until ConfirmTOTP; calling OfferTOTP again replaces it.
 func (s *Service) OfferTOTP(ctx context.Context, caller model.Caller, password string) (Enrolment, error) {
-	account, err := s.reauthenticate(ctx, caller, password)
+	account, err := s.reauthenticate(ctx, caller, password, ErrPasswordWrong)
 	if err != nil {
 		return Enrolment{}, err
 	}
@@ -111,7 +111,7 @@ func (s *Service) ConfirmTOTP(ctx context.Context, caller model.Caller, code str
 // DropTOTP disables the caller's own second factor, after verifying the password and a code. A wrong code counts as a
 // wrong password.
 func (s *Service) DropTOTP(ctx context.Context, caller model.Caller, password, code string) error {
-	account, err := s.reauthenticate(ctx, caller, password)
+	account, err := s.reauthenticate(ctx, caller, password, ErrPasswordWrong)
 	if err != nil {
 		return err
 	}
@@ -198,14 +198,15 @@ func (s *Service) recoveryDigest(code string) string {
 	return s.Vault.Index("staff.recovery", strings.ToLower(strings.TrimSpace(code)))
 }
 
-// reauthenticate verifies the caller's password again and returns their account.
-func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, password string) (model.Staff, error) {
+// reauthenticate verifies the caller's password again and returns their account. A wrong password returns refusal.
+func (s *Service) reauthenticate(ctx context.Context, caller model.Caller, password string,
+	refusal *fault.Error) (model.Staff, error) {
 	account, err := s.readAccount(ctx, caller.ID)
 	if err != nil {
 		return account, err
 	}
 	c := loginAttempt{account: account, subject: s.lockSubject(account.Username), caller: caller}
-	return account, s.checkPassword(ctx, c, password, ErrPasswordWrong)
+	return account, s.checkPassword(ctx, c, password, refusal)
 }
 
 // changeOwnAccount locks the caller's own account, runs change on it, and writes an audit line.

@@ -61,14 +61,11 @@ func (s *Service) Checks(ctx context.Context, caller model.Caller, l CheckFilter
 
 // FindForStaff returns a moderation check, or a not-found error if it is outside the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.SafetyCheck, error) {
-	var rows []model.SafetyCheck
-	if err := s.DB.Read(ctx).Raw(checkByID, id).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read check %s: %w", id, err)
-	}
-	if len(rows) == 0 || !caller.Covers(rows[0].AreaCode) {
+	c, err := store.One[model.SafetyCheck](s.DB.Read(ctx), "check "+id, checkByID, id)
+	if err == nil && !caller.Covers(c.AreaCode) {
 		return nil, fault.ErrNotFound
 	}
-	return &rows[0], nil
+	return c, err
 }
 
 // Pass approves checked content for display to others, whatever WeChat's verdict.

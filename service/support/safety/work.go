@@ -74,15 +74,13 @@ func (s *Service) runCheck(ctx context.Context, id string) error {
 			slog.WarnContext(ctx, "no verdict on what a resident wrote; it is asked for again", "check", now.ID, "error", failed)
 			s.scheduleRetry(now)
 		case trace != "":
-			now.TraceID, now.NextAt = trace, pointerTo(now.MadeAt.Add(VerdictWithin))
+			now.TraceID, now.NextAt = trace, new(now.MadeAt.Add(VerdictWithin))
 		default:
 			s.settleCheck(now, verdict)
 		}
 		return true
 	})
 }
-
-func pointerTo(t time.Time) *time.Time { return &t }
 
 // leaseCheck claims a content moderation job (内容审核) that is due, so that other workers leave it alone for a while. It
 // returns the job and the WeChat openid of the content's author. If the job has waited too long for WeChat's verdict,
@@ -98,7 +96,7 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 			return true
 		}
 		now.Tries++
-		now.NextAt = pointerTo(s.Now().Add(lease))
+		now.NextAt = new(s.Now().Add(lease))
 		taken := *now
 		c = &taken
 		return true
@@ -154,7 +152,7 @@ func (s *Service) settleCheck(c *model.SafetyCheck, v wechat.Verdict) {
 	c.Label = v.Label
 	c.NextAt = nil
 	if c.State == model.SafetyPass {
-		c.DecidedAt = pointerTo(s.Now())
+		c.DecidedAt = new(s.Now())
 	}
 }
 

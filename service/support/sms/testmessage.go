@@ -45,7 +45,5 @@ func (s *Service) SendTest(ctx context.Context, account Account, number, templat
 	if err != nil || state == Accepted {
 		return err
 	}
-	refusal := *ErrTestFailed
-	refusal.Detail += CauseWords[cause] + "（" + status.Code + "）"
-	return &refusal
+	return ErrTestFailed.WithDetail(ErrTestFailed.Detail + CauseWords[cause] + "（" + status.Code + "）")
 }
