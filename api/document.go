@@ -150,13 +150,8 @@ var sharedParameters = []string{"id", "file_id", "voter_id", "property_id", "pag
 
 // shareParameters replaces a route's OpenAPI parameters with references to the shared components, if they are in
 // sharedParameters and have the same description and location.
-func (a *API) shareParameters(r Route) {
+func (a *API) shareParameters(operation *huma.Operation) {
 	doc := a.Description()
-	item := doc.Paths[r.Path]
-	operation := map[string]*huma.Operation{
-		http.MethodGet: item.Get, http.MethodPost: item.Post, http.MethodPut: item.Put, http.MethodPatch: item.Patch,
-		http.MethodDelete: item.Delete,
-	}[r.Method]
 	for i, p := range operation.Parameters {
 		if p.Schema != nil && p.Schema.Description == p.Description {
 			p.Schema.Description = "" // The parameter already has this description.

@@ -59,14 +59,9 @@ func (a *API) fillEnums(lists map[string][]string) error {
 	for _, p := range doc.Components.Parameters {
 		f.fillParameter(p)
 	}
-	for _, item := range doc.Paths {
-		for _, operation := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
-			if operation == nil {
-				continue
-			}
-			for _, p := range operation.Parameters {
-				f.fillParameter(p)
-			}
+	for _, o := range a.catalog.operations {
+		for _, p := range o.described.Parameters {
+			f.fillParameter(p)
 		}
 	}
 	if len(f.unknown) > 0 {

@@ -1,11 +1,13 @@
 package api
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"log/slog"
 	"net/http"
 	"runtime/debug"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -64,10 +66,7 @@ func traceRequest(c *gin.Context) {
 	underWay.Inc()
 	defer underWay.Dec()
 	c.Next()
-	route := c.FullPath()
-	if route == "" {
-		route = "none"
-	}
+	route := cmp.Or(c.FullPath(), "none")
 	took := time.Since(start)
 	status := c.Writer.Status()
 	requests.WithLabelValues(c.Request.Method, route, strconv.Itoa(status)).Observe(took.Seconds())
@@ -111,22 +110,18 @@ func setSecurityHeaders(c *gin.Context) {
 // rejectInvalidUTF8 rejects a request whose path or query values contain invalid UTF-8 or a NUL byte, before they reach
 // the database.
 func rejectInvalidUTF8(c *gin.Context) {
-	query, err := c.Request.URL.Query(), error(nil)
-	for _, values := range query {
-		for _, value := range values {
-			if !wellFormed(value) {
-				err = ErrUnreadable
-			}
-		}
+	isRefused := isMalformed(c.Request.URL.Path)
+	for _, values := range c.Request.URL.Query() {
+		isRefused = isRefused || slices.ContainsFunc(values, isMalformed)
 	}
-	if err != nil || !wellFormed(c.Request.URL.Path) {
+	if isRefused {
 		writeProblem(c, newProblem(ErrUnreadable))
 		return
 	}
 	c.Next()
 }
 
-func wellFormed(s string) bool { return utf8.ValidString(s) && !strings.ContainsRune(s, 0) }
+func isMalformed(s string) bool { return !utf8.ValidString(s) || strings.ContainsRune(s, 0) }
 
 // limitRequests limits the concurrent requests of each client address and the requests per second of each session. A
 // request with a missing or invalid token is counted against its address, and public reads have a rate of their own.

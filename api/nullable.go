@@ -1,6 +1,8 @@
 package api
 
 import (
+	"slices"
+
 	"github.com/danielgtaylor/huma/v2"
 )
 
@@ -8,20 +10,15 @@ import (
 // that responses use too. It also skips a required list that must not be empty, unless batches names it. It is called
 // once, after all routes are declared.
 func (a *API) acceptNullLists() {
-	doc := a.Description()
 	inRequests, inResponses := map[*huma.Schema]bool{}, map[*huma.Schema]bool{}
-	for _, item := range doc.Paths {
-		for _, operation := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
-			if operation == nil {
-				continue
-			}
-			if body := operation.RequestBody; body != nil && body.Content["application/json"] != nil {
-				a.collectSchemas(body.Content["application/json"].Schema, inRequests)
-			}
-			for _, response := range operation.Responses {
-				if content := response.Content["application/json"]; content != nil {
-					a.collectSchemas(content.Schema, inResponses)
-				}
+	for _, o := range a.catalog.operations {
+		operation := o.described
+		if body := operation.RequestBody; body != nil && body.Content["application/json"] != nil {
+			a.collectSchemas(body.Content["application/json"].Schema, inRequests)
+		}
+		for _, response := range operation.Responses {
+			if content := response.Content["application/json"]; content != nil {
+				a.collectSchemas(content.Schema, inResponses)
 			}
 		}
 	}
@@ -37,12 +34,9 @@ func (a *API) acceptNullLists() {
 var batches = map[string]bool{"findings": true, "ids": true, "rows": true, "voter_ids": true}
 
 func allowNullLists(object *huma.Schema) {
-	required := map[string]bool{}
-	for _, name := range object.Required {
-		required[name] = true
-	}
 	for name, property := range object.Properties {
-		mustHaveItems := required[name] && property.MinItems != nil && *property.MinItems > 0 && !batches[name]
+		isRequired := slices.Contains(object.Required, name)
+		mustHaveItems := isRequired && property.MinItems != nil && *property.MinItems > 0 && !batches[name]
 		if property.Type == huma.TypeArray && !mustHaveItems {
 			property.Nullable = true
 		}

@@ -41,10 +41,6 @@ func (s Signature) urlValues() url.Values {
 	return url.Values{"signature": {s.Signature}, "timestamp": {s.Timestamp}, "nonce": {s.Nonce}}
 }
 
-func plainText(text string) *api.File {
-	return api.PlainText(text)
-}
-
 func (h *handlers) echoPushTest(_ context.Context, in *struct {
 	Signature
 	Echo string `query:"echostr" maxLength:"128"`
@@ -55,7 +51,7 @@ func (h *handlers) echoPushTest(_ context.Context, in *struct {
 	if err != nil {
 		return nil, pushFault(err)
 	}
-	return plainText(echo), nil
+	return api.PlainText(echo), nil
 }
 
 func (h *handlers) receivePush(ctx context.Context, in *struct {
@@ -72,7 +68,7 @@ func (h *handlers) receivePush(ctx context.Context, in *struct {
 	if err := h.handleEvent(ctx, event); err != nil {
 		return nil, err
 	}
-	return plainText("success"), nil
+	return api.PlainText("success"), nil
 }
 
 func pushFault(err error) error {

@@ -1,5 +1,5 @@
-// Package accountbody holds the HTTP handlers and response bodies for the inbox and for log-in sessions, which the
-// resident and staff APIs share.
+// Package accountbody holds the HTTP handlers and response bodies for the inbox, log-in sessions and uploads, which
+// the resident and staff APIs share.
 package accountbody
 
 import (

@@ -74,9 +74,7 @@ func (h *handlers) logIn(ctx context.Context, in *struct {
 		TOTP     string `json:"totp,omitempty" maxLength:"40" doc:"for an account with a second factor: the current TOTP code, or a recovery code"`
 	}
 }) (*api.Body[enteredBody], error) {
-	pass, account, err := h.Identity.LogInStaff(ctx, identity.Credentials{
-		Username: in.Body.Username, Password: in.Body.Password, TOTP: in.Body.TOTP,
-	}, in.Device)
+	pass, account, err := h.Identity.LogInStaff(ctx, identity.Credentials(in.Body), in.Device)
 	if err != nil {
 		return nil, err
 	}

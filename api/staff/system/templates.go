@@ -20,8 +20,7 @@ func (h *handlers) registerTemplates(a *api.API) {
 
 func (h *handlers) listTemplates(ctx context.Context, _ *struct{}) (
 	*api.Body[api.List[messages.TemplateOffer]], error) {
-	offers, err := h.System.ListTemplates(ctx)
-	return api.AnswerPage(offers, int64(len(offers)), err)
+	return api.AnswerAll(h.System.ListTemplates(ctx))
 }
 
 func (h *handlers) setTemplate(ctx context.Context, in *struct{ Body system.TemplateChoice }) (*api.Nothing, error) {
