@@ -7,15 +7,13 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"time"
 
+	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
-	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/support/audit"
 	"gongdi/service/support/backup"
 )
 
@@ -56,7 +54,7 @@ func (c backupCommand) Run(s *environment) (err error) {
 	if err != nil {
 		return err
 	}
-	backups := newBackups(settings, db, folder, keys, s.now)
+	backups := server.NewBackups(settings, db, folder, keys, s.now)
 	written, err := backup.WriteFile(s, backups.Source, lock, c.To, !c.NoVerify)
 	if err != nil {
 		return err
@@ -91,17 +89,6 @@ func readForBackup(file string) (config.Settings, error) {
 		slog.Warn("a server would refuse these settings", "error", err)
 	}
 	return settings, nil
-}
-
-func newBackups(settings config.Settings, db *store.DB, folder files.Storage, keys *vault.Vault,
-	now func() time.Time) *backup.Service {
-	access, secret := settings.BackupCopyKeys()
-	return &backup.Service{
-		Source: backup.Source{DB: db, Files: folder, KeyFile: settings.DataKeyFile, Now: now, Settings: settings.Export()},
-		Vault:  keys, Audit: &audit.Log{DB: db, Vault: keys, Now: now},
-		Folder: settings.BackupFolder(), FolderFixed: settings.IsFixed("GONGDI_BACKUP_DIR"),
-		Copy: settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
-	}
 }
 
 func openStores(ctx context.Context, settings config.Settings) (*store.DB, files.Storage, error) {

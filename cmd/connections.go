@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/http"
 	"net/netip"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -86,12 +87,7 @@ func (l *connections) trackConnection(accepted net.Conn) *connection {
 }
 
 func (l *connections) isProxy(ip netip.Addr) bool {
-	for _, p := range l.proxies {
-		if p.Contains(ip) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(l.proxies, func(p netip.Prefix) bool { return p.Contains(ip) })
 }
 
 // closeIdle closes the longest idle connection among those that match the filter, and reports whether there was one.

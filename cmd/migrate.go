@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"time"
 
+	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
@@ -69,7 +70,7 @@ func backUpAndMigrate(ctx context.Context, db *store.DB, settings config.Setting
 	if err != nil {
 		return fmt.Errorf("GONGDI_FILES: %w", err)
 	}
-	return errors.Join(newBackups(settings, db, folder, keys, now).Migrate(ctx), folder.Close())
+	return errors.Join(server.NewBackups(settings, db, folder, keys, now).Migrate(ctx), folder.Close())
 }
 
 type configCommand struct{}

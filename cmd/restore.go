@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
@@ -129,7 +130,7 @@ func (c restoreCommand) finish(s *environment, settings config.Settings, out *pr
 	if err := backUpAndMigrate(s, db, settings, s.now); err != nil { // a surviving database may be older
 		return err
 	}
-	backups := newBackups(settings, db, nil, keys, s.now)
+	backups := server.NewBackups(settings, db, nil, keys, s.now)
 	if err = record(backups); err == nil {
 		err = c.resumeBackups(s, backups, out)
 	}

@@ -45,10 +45,11 @@ With errors and without --accept-valid nothing is stored and the exit code is 1.
 // Run imports an owners' list (业主名册) with the rights of the whole street, and prints the report.
 func (c rosterImportCommand) Run(s *environment) error {
 	s.onlyReads = c.DryRun
-	settings, err := s.readSettings()
-	if err != nil {
-		return err
-	}
+	return s.withApp(func(h *app) error { return c.importFile(s, h) })
+}
+
+// importFile imports the list and prints the report, which a refused list has too.
+func (c rosterImportCommand) importFile(s *environment, h *app) error {
 	file, err := os.Open(c.File)
 	if err != nil {
 		return fmt.Errorf("open the list: %w", err)
@@ -58,21 +59,17 @@ func (c rosterImportCommand) Run(s *environment) error {
 	if err != nil {
 		return fmt.Errorf("open the list: %w", err)
 	}
-	h, err := s.openApp(settings)
+	columns, err := importing.ReadColumns(c.Columns)
 	if err != nil {
 		return err
 	}
-	columns, err := importing.ReadColumns(c.Columns)
-	if err != nil {
-		return errors.Join(explainRefusal(err), h.closeAll())
-	}
 	sheets, err := importing.ReadSheets(c.Sheets)
 	if err != nil {
-		return errors.Join(explainRefusal(err), h.closeAll())
+		return err
 	}
 	area, err := h.chooseStreet(s, c.Area)
 	if err != nil {
-		return errors.Join(err, h.closeAll())
+		return err
 	}
 	street := model.Caller{Kind: model.StaffSession, Role: model.RoleStreet, AreaCode: area.Code}
 	report, err := h.Imports.ImportRoster(s, street, file, info.Size(), importing.ImportOptions{
@@ -82,15 +79,9 @@ func (c rosterImportCommand) Run(s *environment) error {
 	})
 	refused := slices.ContainsFunc(importing.ErrorsWithReport, func(r *fault.Error) bool { return errors.Is(err, r) })
 	if err != nil && !refused {
-		return errors.Join(explainRefusal(err), h.closeAll())
-	}
-	if err := errors.Join(c.printReport(s, report), h.closeAll()); err != nil {
 		return err
 	}
-	if refused {
-		return explainRefusal(err)
-	}
-	return nil
+	return cmp.Or(c.printReport(s, report), err)
 }
 
 func (c rosterImportCommand) printReport(s *environment, r importing.Report) error {

@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"time"
 
+	"gongdi/api/server"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
@@ -50,7 +51,7 @@ func (c rotateCommand) Run(s *environment) (err error) {
 		return err
 	}
 	r.out.printLine("此前的备份和密钥抄件里没有新密钥：请在“系统状态”中确认新的备份已完成，并更新抄件。")
-	if err := newBackups(settings, db, folder, keys, s.now).RequestFromCommand(s); err != nil {
+	if err := server.NewBackups(settings, db, folder, keys, s.now).RequestFromCommand(s); err != nil {
 		slog.WarnContext(s, "the key is changed, but no backup was requested", "error", err)
 	}
 	return r.out.err

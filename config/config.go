@@ -275,12 +275,14 @@ func (s *Settings) InspectFile(path string) {
 }
 
 func (s *Settings) checkSettings() error {
-	wrong := []error{s.checkAccessSettings()}
+	_, err := s.ParseStaffNetworks()
+	wrong := []error{err}
 	refuse := func(bad bool, text string) {
 		if bad {
 			wrong = append(wrong, errors.New(text))
 		}
 	}
+	s.checkAccessSettings(refuse)
 	refuse(s.Env != Development && s.Env != Production, "GONGDI_ENV must be development or production")
 	refuse(s.StaffTOTP != TOTPOptional && s.StaffTOTP != TOTPRequired, "GONGDI_STAFF_TOTP must be optional or required")
 	refuse(s.RateLimit < 0, "GONGDI_RATE_LIMIT cannot be negative")

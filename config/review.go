@@ -1,11 +1,11 @@
 package config
 
 import (
-	"errors"
 	"fmt"
 	"net/netip"
-	"regexp"
 	"strings"
+
+	"gongdi/service/support/settings"
 )
 
 // Web holds the settings of the WeChat official account (公众号) through which residents log in to /phone/.
@@ -32,11 +32,6 @@ type Site struct {
 // accessLogDaysLeast is the minimum retention of access logs in days: a year with a leap day (互联网政务应用安全管理规定 art. 20).
 const accessLogDaysLeast = 366
 
-var verifyFile = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
-
-// IsVerifyFile reports whether a name is that of a file by which WeChat verifies a domain.
-func IsVerifyFile(name string) bool { return verifyFile.MatchString(name) }
-
 // ParseStaffNetworks returns the networks from which staff may send requests; an empty list allows all. A single IP
 // address counts as a network of one address.
 func (s Settings) ParseStaffNetworks() ([]netip.Prefix, error) {
@@ -54,25 +49,18 @@ func (s Settings) ParseStaffNetworks() ([]netip.Prefix, error) {
 	return networks, nil
 }
 
-// checkAccessSettings validates the settings for the WeChat official account (公众号), the networks from which staff may
-// connect, the retention of access logs and the expiry of staff passwords.
-func (s *Settings) checkAccessSettings() error {
-	_, err := s.ParseStaffNetworks()
-	refuse := func(bad bool, text string) {
-		if bad {
-			err = errors.Join(err, errors.New(text))
-		}
-	}
+// checkAccessSettings validates the settings for the WeChat official account (公众号), the retention of access logs
+// and the expiry of staff passwords.
+func (s *Settings) checkAccessSettings(refuse func(bad bool, text string)) {
 	refuse(s.AccessLogDays < accessLogDaysLeast, "GONGDI_ACCESS_LOG_DAYS must be at least 366")
 	refuse(s.StaffPasswordDays < 0 || s.StaffPasswordDays > 3650, "GONGDI_STAFF_PASSWORD_DAYS must be from 0 to 3650")
 	refuse((s.Web.AppID == "") != (s.Web.Secret == ""), "GONGDI_WEB_APPID and GONGDI_WEB_SECRET belong together")
 	refuse(s.Web.AppID != "" && s.Web.AppID == s.Wechat.AppID,
 		"GONGDI_WEB_APPID must be the official account's AppID, not the mini-program's")
-	refuse(s.Web.VerifyFile != "" && !IsVerifyFile(s.Web.VerifyFile),
+	refuse(s.Web.VerifyFile != "" && !settings.IsVerifyFile(s.Web.VerifyFile),
 		"GONGDI_WEB_VERIFY_FILE must be the name of WeChat's file, MP_verify_….txt")
 	refuse(s.Env == Production && s.Web.AppID != "" && strings.HasPrefix(s.PublicURL, "http:"),
 		"GONGDI_PUBLIC_URL must begin with https:// for the log-in through GONGDI_WEB_APPID")
-	return err
 }
 
 // IsTrialAddress reports whether an address is http://PRIVATE-IP[:PORT] on a server in development.

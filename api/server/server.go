@@ -503,11 +503,7 @@ func (s *Server) handleEvent(ctx context.Context, e wechat.Event) error {
 		slog.DebugContext(ctx, "the platform told of something else", "event", e.Name)
 		return nil
 	}
-	told := messages.Event{Name: e.Name, OpenID: e.From, At: e.At}
-	for _, item := range e.Items {
-		told.Items = append(told.Items, messages.EventItem(item))
-	}
-	return s.Messages.HandleEvent(ctx, told)
+	return s.Messages.HandleEvent(ctx, e)
 }
 
 // idempotencyKeyLife is how long idempotency keys and their responses are stored, and so how long a client may retry a

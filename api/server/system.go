@@ -10,7 +10,10 @@ import (
 	"gongdi/config"
 	"gongdi/internal/files"
 	"gongdi/internal/robot"
+	"gongdi/internal/store"
+	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/support/audit"
 	"gongdi/service/support/backup"
 	"gongdi/service/support/settings"
 	"gongdi/service/system"
@@ -39,7 +42,8 @@ func Build() string {
 // New because it needs data about the serving process, given in host. Call it before the first request.
 func (s *Server) AddSystem(o Options, host system.Host) {
 	s.API.SetAccessLog(host.AccessLog)
-	access, secret := o.Settings.BackupCopyKeys()
+	backups := NewBackups(o.Settings, o.DB, o.Files, o.Vault, o.Now)
+	backups.Audit = s.Audit
 	*s.System = system.Service{
 		Host: host, DB: o.DB, Vault: o.Vault, Audit: s.Audit, Identity: s.Identity, Messages: s.Messages,
 		Calendar: s.Calendar, Settings: o.Settings, Version: Build(), Now: o.Now, SMS: s.SMS,
@@ -48,13 +52,19 @@ func (s *Server) AddSystem(o Options, host system.Host) {
 		DailyLineAt:   o.Settings.AlarmDaily,
 		StaffNetworks: o.Settings.StaffNetworks, TrustsProxy: len(o.Settings.TrustedProxies) > 0,
 		County: s.County, Robot: newRobot(o.Settings),
-		Backups: &backup.Service{
-			Source: backup.Source{DB: o.DB, Files: o.Files, KeyFile: o.Settings.DataKeyFile, Now: o.Now,
-				Settings: o.Settings.Export()},
-			Vault: o.Vault, Audit: s.Audit, Folder: o.Settings.BackupFolder(),
-			FolderFixed: o.Settings.IsFixed(settings.BackupFolder), Autostart: o.Settings.BackupAutostart,
-			Copy: o.Settings.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
-		},
+		Backups: backups,
+	}
+}
+
+// NewBackups creates the backup service. It needs no Server, so that commands can use it on an older schema.
+func NewBackups(given config.Settings, db *store.DB, uploads files.Storage, keys *vault.Vault,
+	now func() time.Time) *backup.Service {
+	access, secret := given.BackupCopyKeys()
+	return &backup.Service{
+		Source: backup.Source{DB: db, Files: uploads, KeyFile: given.DataKeyFile, Now: now, Settings: given.Export()},
+		Vault:  keys, Audit: &audit.Log{DB: db, Vault: keys, Now: now}, Autostart: given.BackupAutostart,
+		Folder: given.BackupFolder(), FolderFixed: given.IsFixed(settings.BackupFolder),
+		Copy: given.BackupCopy, CopyKeys: files.Keys{Access: access, Secret: secret},
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/wechat"
 	"gongdi/service/support/identity"
+	"gongdi/service/support/settings"
 )
 
 // The cookies of the web log-in. The __Host- prefix keeps other sites below the same domain, such as gov.cn, from
@@ -31,18 +32,18 @@ type webLogin struct {
 	trial    bool // a trial installation on the local network, over plain HTTP
 }
 
-func (s *Server) serveWebLogin(settings config.Settings) {
+func (s *Server) serveWebLogin(given config.Settings) {
 	engine := s.API.Engine()
 	// WeChat fetches this file before it accepts the domain.
-	if file := settings.Web.VerifyFile; config.IsVerifyFile(file) {
+	if file := given.Web.VerifyFile; settings.IsVerifyFile(file) {
 		content := strings.TrimSuffix(strings.TrimPrefix(file, "MP_verify_"), ".txt")
 		engine.GET("/"+file, func(c *gin.Context) { c.String(http.StatusOK, content) })
 	}
-	if settings.Web.AppID == "" {
+	if given.Web.AppID == "" {
 		return
 	}
-	login := webLogin{identity: s.Identity, public: strings.TrimSuffix(settings.PublicURL, "/"),
-		trial: settings.IsTrialAddress(settings.PublicURL)}
+	login := webLogin{identity: s.Identity, public: strings.TrimSuffix(given.PublicURL, "/"),
+		trial: given.IsTrialAddress(given.PublicURL)}
 	engine.GET("/oauth/start", login.start)
 	engine.GET("/oauth/callback", login.finish)
 }

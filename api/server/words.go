@@ -545,13 +545,9 @@ func worksWords() map[string]WordList {
 			{model.ContractPaper, "合同"}, {model.AcceptancePaper, "验收报告"}, {model.HandoverPaper, "移交记录"},
 			{model.OtherPaper, "其他"},
 		}),
-		"project_step":  sortWords(project.StepNames),
-		"paper_readers": sortWords(model.PaperReaderWords),
-		"review_verdict": listOf([]word[model.ReviewVerdict]{
-			{model.ReviewSatisfied, model.ReviewVerdicts[model.ReviewSatisfied]},
-			{model.ReviewMostlySatisfied, model.ReviewVerdicts[model.ReviewMostlySatisfied]},
-			{model.ReviewDissatisfied, model.ReviewVerdicts[model.ReviewDissatisfied]},
-		}),
+		"project_step":   sortWords(project.StepNames),
+		"paper_readers":  sortWords(model.PaperReaderWords),
+		"review_verdict": sortWords(model.ReviewVerdicts, model.ReviewSatisfied, model.ReviewMostlySatisfied),
 		"scheme_cause": listOf([]word[scheme.Cause]{
 			{scheme.NotAssessed, "没有摸底"}, {scheme.IsDeferred, "暂缓"}, {scheme.WithoutMoney, "资金没有落实"},
 		}),
@@ -573,9 +569,7 @@ func worksWords() map[string]WordList {
 		"will_pay": listOf([]word[model.WillPay]{
 			{model.WouldPay, "愿意出"}, {model.WouldNotPay, "不愿意出"}, {model.UnsureToPay, "还没想好"},
 		}),
-		"work_class": listOf([]word[model.WorkClass]{
-			{model.ClassBasic, "基础类"}, {model.ClassComplete, "完善类"}, {model.ClassUpgrade, "提升类"},
-		}),
+		"work_class": sortWords(model.WorkClasses, model.ClassBasic, model.ClassComplete),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/support/backup"
 )
 
@@ -17,7 +18,7 @@ func (s *Service) checkBackup(ctx context.Context) (Check, error) {
 	}
 	c := Check{Level: model.CheckOK, Summary: "每日 02:00 自动备份，有新选票时每小时一次", Detail: "尚无校验通过的备份"}
 	if st.Verified.Number > 0 {
-		c.Detail = fmt.Sprintf("最近一次校验通过：%s，%s", formatInstant(st.Verified.StartedAt),
+		c.Detail = fmt.Sprintf("最近一次校验通过：%s，%s", quantity.InstantWords(st.Verified.StartedAt),
 			formatBytes(uint64(st.Verified.Size)))
 	}
 	if failure := st.DescribeFailure(); failure != "" {
@@ -69,7 +70,7 @@ func (s *Service) checkDamage(ctx context.Context, st backup.Status, c *Check) e
 	first, err := s.Backups.FindFirstWithDamage(ctx, last)
 	// Item names appear only on the status page, because a row's name may contain a person's ID.
 	c.alarms[BackupDamage] = fmt.Sprintf("备份时发现%s（始于 %s 的第 %d 次备份）",
-		backup.DescribeProblem(model.Backup{Problem: last.Problem}), formatInstant(first.StartedAt), first.Number)
+		backup.DescribeProblem(model.Backup{Problem: last.Problem}), quantity.InstantWords(first.StartedAt), first.Number)
 	return err
 }
 
@@ -93,7 +94,7 @@ func (c *Check) mentionOthers(o backup.Ownership) {
 	if c.Detail != "" {
 		c.Detail += "。"
 	}
-	c.Detail += fmt.Sprintf("此处有其他系统的 %d 份备份（最新：%s），本系统不会删除", len(o.Others), formatInstant(o.Others[0].At))
+	c.Detail += fmt.Sprintf("此处有其他系统的 %d 份备份（最新：%s），本系统不会删除", len(o.Others), quantity.InstantWords(o.Others[0].At))
 }
 
 // ForeignPlace is a backup location that belongs to another installation.
@@ -162,7 +163,7 @@ func (s *Service) checkCopy(ctx context.Context) (Check, error) {
 	if len(st.Own) > 0 {
 		newest := st.Own[0].At
 		c = Check{Level: model.CheckOK, Summary: fmt.Sprintf("每次备份后自动复制，现有 %d 份", len(st.Own)),
-			Detail: fmt.Sprintf("最新副本：%s（%s）", formatInstant(newest), formatAge(s.Now().Sub(newest)))}
+			Detail: fmt.Sprintf("最新副本：%s（%s）", quantity.InstantWords(newest), formatAge(s.Now().Sub(newest)))}
 	}
 	if st.Warning != "" {
 		c.addAlarm(BackupCopy, st.Warning)

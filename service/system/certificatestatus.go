@@ -6,6 +6,7 @@ import (
 
 	"gongdi/internal/acme"
 	"gongdi/model"
+	"gongdi/model/quantity"
 )
 
 // Errors that Host.Certificate returns when the TLS certificate is for another domain. Each raises a system alarm with
@@ -28,14 +29,14 @@ func explainCertificateFiles(problem error) string {
 // checkACME returns the status of an automatically renewed certificate. It does not warn of an approaching expiry while
 // renewals work, because a short-lived certificate always expires soon.
 func (s *Service) checkACME(end time.Time, failure error) Check {
-	c := Check{Level: model.CheckOK, Summary: "有效期至 " + formatInstant(end), Detail: "自动申请和续期（ACME）"}
+	c := Check{Level: model.CheckOK, Summary: "有效期至 " + quantity.InstantWords(end), Detail: "自动申请和续期（ACME）"}
 	state := "现有证书" + c.Summary
 	if end.IsZero() {
 		c.Level = model.CheckUnset
 		c.Summary = "正在申请证书"
 		state = "目前没有证书，居民无法访问"
 	} else if s.Now().After(end) {
-		c.addAlarm(CertificateExpiry, "HTTPS 证书已于 "+formatInstant(end)+" 到期，居民无法访问")
+		c.addAlarm(CertificateExpiry, "HTTPS 证书已于 "+quantity.InstantWords(end)+" 到期，居民无法访问")
 	}
 	if failure != nil {
 		c.addAlarm(CertificateRenewal,

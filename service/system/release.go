@@ -7,10 +7,7 @@ import (
 	"fmt"
 	"log/slog"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/support/settings"
@@ -35,13 +32,7 @@ func (s *Service) SeedRelease(ctx context.Context) error {
 	if _, seeded := stored[settings.ReleasedAppID]; seeded || err != nil {
 		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return settings.Add(tx, s.Vault, settings.ReleasedAppID, s.Settings.Value(settings.WechatAppID))
-	})
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // Another replica was first.
-		return nil
-	}
-	return err
+	return settings.AddIfMissing(ctx, s.DB, s.Vault, settings.ReleasedAppID, s.Settings.Value(settings.WechatAppID))
 }
 
 // SetRelease marks the mini-program as released, if WeChat confirms that, or as unreleased. New QR codes and links open

@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/robot"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/support/audit"
 )
 
@@ -26,7 +27,7 @@ const robotRetry = 11 * time.Minute
 // formatForRobot returns an alarm's text for the group chat robot. It always contains 共缔, which serves as DingTalk's
 // keyword.
 func formatForRobot(office string, a alarm) string {
-	return fmt.Sprintf("【共缔】%s\n%s\n%s，详见工作台“系统状态”。", office, a.Text, formatInstant(a.RaisedAt))
+	return fmt.Sprintf("【共缔】%s\n%s\n%s，详见工作台“系统状态”。", office, a.Text, quantity.InstantWords(a.RaisedAt))
 }
 
 // sendPending sends undelivered alarms of the last 24 hours to the group chat robot (群机器人). After a failed attempt, an
@@ -93,7 +94,7 @@ func (a *StartAlarm) RaiseIfDue(ctx context.Context, now time.Time) {
 		return
 	}
 	a.due = now.Add(alarmEvery)
-	if err := a.robot.Send(ctx, "【共缔】无法连接数据库，服务未能启动，居民无法访问\n"+formatInstant(now)); err != nil {
+	if err := a.robot.Send(ctx, "【共缔】无法连接数据库，服务未能启动，居民无法访问\n"+quantity.InstantWords(now)); err != nil {
 		slog.ErrorContext(ctx, "the group robot was not told of the missing database", "error", err)
 		a.due = now.Add(robotRetry)
 	}
@@ -132,7 +133,7 @@ func (s *Service) checkRobot(ctx context.Context) (Check, error) {
 		"SELECT * FROM alarms WHERE robot_problem <> '' ORDER BY raised_at DESC LIMIT 1").Scan(&failed).Error
 	if failed.RobotProblem != "" {
 		c.addWarning(failed.RobotProblem)
-		c.Detail = formatInstant(failed.RaisedAt) + " 的告警未能发送到群"
+		c.Detail = quantity.InstantWords(failed.RaisedAt) + " 的告警未能发送到群"
 	}
 	return c, err
 }

@@ -3,7 +3,6 @@ package system
 import (
 	"context"
 	"log/slog"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -113,8 +112,6 @@ type OfficialAccountChoice struct {
 var errOfficialRefused = fault.New(fault.Invalid, ErrWechatRefused.Code,
 	"无法连接公众号。请核对开发者 ID 和密码，并确认服务器可访问外网、其 IP 已加入公众号的白名单")
 
-var verifyFilePattern = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
-
 // officialSettings validates the official account's credentials, also by trying them with WeChat, and returns the
 // settings to store.
 func (s *Service) officialSettings(ctx context.Context, at string, c OfficialAccountChoice) (map[string]string, error) {
@@ -128,7 +125,7 @@ func (s *Service) officialSettings(ctx context.Context, at string, c OfficialAcc
 		return nil, fault.InvalidField(at+".appid", "这是小程序的 ID，请填写公众号的开发者 ID")
 	case !s.isSiteAddress(c.PublicURL):
 		return nil, fault.InvalidField(at+".public_url", siteAddressHint)
-	case c.VerifyFile != "" && !verifyFilePattern.MatchString(c.VerifyFile):
+	case c.VerifyFile != "" && !settings.IsVerifyFile(c.VerifyFile):
 		return nil, fault.InvalidField(at+".verify_file", "请填写从公众号后台下载的校验文件的完整文件名")
 	}
 	if err := s.CheckWechat(ctx, c.AppID, c.Secret); err != nil {

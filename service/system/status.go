@@ -85,10 +85,6 @@ func (s *Service) runChecks(ctx context.Context, onlyAlarms bool) (checks []Chec
 	return checks
 }
 
-func formatInstant(t time.Time) string {
-	return t.In(quantity.Shanghai).Format("2006年1月2日 15:04")
-}
-
 func formatBytes(n uint64) string {
 	if n < 1<<20 {
 		return fmt.Sprintf("%d KB", (n+1<<10-1)>>10)
@@ -102,7 +98,7 @@ func formatBytes(n uint64) string {
 func (s *Service) checkVersion(context.Context) (Check, error) {
 	c := Check{Level: model.CheckOK, Summary: s.Version}
 	if !s.StartedAt.IsZero() {
-		c.Detail = formatInstant(s.StartedAt) + " 启动"
+		c.Detail = quantity.InstantWords(s.StartedAt) + " 启动"
 	}
 	return c, nil
 }
@@ -253,11 +249,11 @@ func (s *Service) checkCertificate(context.Context) (Check, error) {
 	if s.UsesACME {
 		return s.checkACME(end, refused), nil
 	}
-	c := Check{Level: model.CheckOK, Summary: "有效期至 " + formatInstant(end), Detail: "替换证书文件后自动生效，无须重启"}
+	c := Check{Level: model.CheckOK, Summary: "有效期至 " + quantity.InstantWords(end), Detail: "替换证书文件后自动生效，无须重启"}
 	if left := end.Sub(s.Now()); left < 0 {
-		c.addAlarm(CertificateExpiry, "HTTPS 证书已于 "+formatInstant(end)+" 到期，居民无法访问，请立即更换")
+		c.addAlarm(CertificateExpiry, "HTTPS 证书已于 "+quantity.InstantWords(end)+" 到期，居民无法访问，请立即更换")
 	} else if left <= certificateNotice {
-		c.addAlarm(CertificateExpiry, "HTTPS 证书将于 "+formatInstant(end)+" 到期，请及时更换")
+		c.addAlarm(CertificateExpiry, "HTTPS 证书将于 "+quantity.InstantWords(end)+" 到期，请及时更换")
 	}
 	if refused != nil {
 		c.addAlarm(CertificateRefused, explainCertificateFiles(refused))

@@ -26,9 +26,7 @@ func explainRefusal(err error, account string, general *fault.Error) *fault.Erro
 	if wechat.Explain(code) == "" {
 		return general
 	}
-	explained := *general
-	explained.Detail = "无法连接" + account + "。" + describeRefusal(err)
-	return &explained
+	return general.WithDetail("无法连接" + account + "。" + describeRefusal(err))
 }
 
 // addBlockedPushes adds an alarm to the system check c if WeChat rejected any of the last day's push notifications

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/robot"
 	"gongdi/internal/store"
+	"gongdi/model/quantity"
 )
 
 // DatabaseUnwritable is the alarm cause for a database that accepts no writes. It is not in Causes, because WriteWatch
@@ -49,7 +50,7 @@ func (a *WriteAlarm) NoteFailure(ctx context.Context, now time.Time, failure err
 	text := describeWriteFailure(failure)
 	slog.ErrorContext(ctx, "alarm", "cause", DatabaseUnwritable, "text", text, "error", failure)
 	a.due = now.Add(time.Minute)
-	if a.sendText(ctx, text+"\n"+formatInstant(a.since)+" 起，排除故障后自动恢复。") {
+	if a.sendText(ctx, text+"\n"+quantity.InstantWords(a.since)+" 起，排除故障后自动恢复。") {
 		a.budget.AllowN(now, 1)
 		a.due = now.Add(alarmEvery)
 	}
@@ -70,7 +71,7 @@ func (a *WriteAlarm) reset() {
 
 func (a *WriteAlarm) describeRecovery(now time.Time) string {
 	return fmt.Sprintf("数据库已恢复写入。%s 至 %s 不能投票和保存，请通知街道查看进行中的表决是否需要延长",
-		formatInstant(a.since), formatInstant(now))
+		quantity.InstantWords(a.since), quantity.InstantWords(now))
 }
 
 // sendText sends a text to the group chat robot. It returns false only if a robot is configured and did not accept the

@@ -72,7 +72,8 @@ func (s *Service) autostart(ctx context.Context, stored map[string]string) error
 		if err := settings.Save(tx, s.Vault, values); err != nil {
 			return err
 		}
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "set_backup_passphrase"})
+		return s.Audit.Record(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
+			Verb: "set_backup_passphrase"})
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) { // An administrator or another replica was first.
 		return nil

@@ -16,6 +16,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/county"
+	"gongdi/service/support/identity"
 )
 
 // Codes for the problems of a backup attempt. An attempt can also report the code of ErrFolder or ErrNoRoom.
@@ -108,7 +109,7 @@ func (s *Service) finish(ctx context.Context, tx *gorm.DB, row model.Backup, w F
 	default:
 		row.State = model.BackupUnverified
 	}
-	entry := auditEntry(console, "back_up", row)
+	entry := auditEntry(identity.Console, "back_up", row)
 	entry.Code = row.Problem
 	if row.Displaced = w.Displaced; failure == nil {
 		row.Problem, row.Damaged = describeDamage(w)

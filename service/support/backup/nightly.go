@@ -10,9 +10,7 @@ import (
 	"time"
 
 	"filippo.io/age"
-	"gorm.io/gorm"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/settings"
@@ -27,13 +25,7 @@ func isIncremental(stored map[string]string) bool { return stored[IncrementalSet
 // StartIncremental turns on incremental backups for a new installation. An upgraded installation does not get the
 // setting, because its operator may rely on copying a single backup file.
 func (s *Service) StartIncremental(ctx context.Context) error {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return settings.Add(tx, s.Vault, IncrementalSetting, "true")
-	})
-	if errors.Is(err, gorm.ErrDuplicatedKey) { // Another replica was first.
-		return nil
-	}
-	return err
+	return settings.AddIfMissing(ctx, s.DB, s.Vault, IncrementalSetting, "true")
 }
 
 // writeInto writes an automatic backup into a folder. layout is the time layout of the file name.

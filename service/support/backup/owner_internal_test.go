@@ -19,6 +19,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 )
 
 // newFirst returns an installation that has two backups in its folder and its copy.
@@ -68,14 +69,14 @@ func (s *server) finishRestore() {
 			return err
 		}
 		return s.Audit.Record(s.t.Context(), tx,
-			audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore", ObjectType: "backup"})
+			audit.Entry{Actor: identity.Console, Right: model.ManageSystem, Verb: "restore", ObjectType: "backup"})
 	}))
 }
 
 func (s *server) takeOver() {
 	s.clock = s.clock.Add(10 * time.Minute)
-	s.must(s.TakeOver(s.t.Context(), console, FolderPlace))
-	s.must(s.TakeOver(s.t.Context(), console, CopyPlace))
+	s.must(s.TakeOver(s.t.Context(), identity.Console, FolderPlace))
+	s.must(s.TakeOver(s.t.Context(), identity.Console, CopyPlace))
 	s.must(s.RunDue(s.t.Context()))
 }
 

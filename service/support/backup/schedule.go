@@ -55,9 +55,6 @@ type Service struct {
 	lookedAt atomic.Int64            // time of the last check for new ballots, in Unix minutes
 }
 
-// console is the audit actor for what the server itself or a command does, such as making or restoring a backup.
-var console = model.Caller{Kind: "console"}
-
 // readSettings returns the backup folder in effect and the stored settings.
 func (s *Service) readSettings(ctx context.Context) (folder string, stored map[string]string, err error) {
 	if stored, err = settings.Load(ctx, s.DB, s.Vault); err != nil || s.FolderFixed || s.Folder == "" {
@@ -223,4 +220,4 @@ func (s *Service) renew(ctx context.Context, number int64) {
 	}
 }
 
-func (s *Service) now() time.Time { return s.Now().UTC().Truncate(time.Millisecond) }
+func (s *Service) now() time.Time { return store.Millisecond(s.Now()) }

@@ -230,7 +230,8 @@ func (s *Service) RecordRecovery(ctx context.Context, name string, r Recovered) 
 		if err := settings.SetRehearsal(tx, s.Vault, false); err != nil {
 			return err
 		}
-		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem, Verb: "restore_files",
-			ObjectType: "backup", Reason: fmt.Sprintf("%s：取回文件 %d 个，丢失 %d 个", name, r.Uploads, len(r.Lost))})
+		return s.recordForStreet(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
+			Verb: "restore_files", ObjectType: "backup",
+			Reason: fmt.Sprintf("%s：取回文件 %d 个，丢失 %d 个", name, r.Uploads, len(r.Lost))})
 	})
 }

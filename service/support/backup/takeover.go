@@ -15,6 +15,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/audit"
+	"gongdi/service/support/identity"
 	"gongdi/service/support/settings"
 )
 
@@ -104,7 +105,7 @@ func (s *Service) markPlace(ctx context.Context, address string, force bool) (er
 // RequestFromCommand queues a backup on behalf of the command line. It does nothing if automatic backups are not set
 // up.
 func (s *Service) RequestFromCommand(ctx context.Context) error {
-	return s.requestIfSetUp(ctx, console)
+	return s.requestIfSetUp(ctx, identity.Console)
 }
 
 func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error {
@@ -162,7 +163,7 @@ func (s *Service) RecordReplacement(ctx context.Context, from RestorePoint) erro
 		if err := settings.SetRehearsal(tx, s.Vault, false); err != nil {
 			return err
 		}
-		return s.recordForStreet(ctx, tx, audit.Entry{Actor: console, Right: model.ManageSystem,
+		return s.recordForStreet(ctx, tx, audit.Entry{Actor: identity.Console, Right: model.ManageSystem,
 			Verb: "replace_server", ObjectType: "backup", Reason: from.Name})
 	})
 }

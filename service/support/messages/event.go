@@ -3,11 +3,11 @@ package messages
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
+	"gongdi/internal/wechat"
 	"gongdi/model"
 )
 
@@ -18,29 +18,12 @@ const (
 	EventSent   = "subscribe_msg_sent_event"   // the delivery result of a sent message
 )
 
-// Event is a WeChat callback about a user's subscribe messages (订阅消息), with its signature verified and its body
-// decrypted.
-type Event struct {
-	Name   string
-	OpenID string    // FromUserName
-	At     time.Time // CreateTime
-	Items  []EventItem
-}
-
-// EventItem is the part of a WeChat subscribe message event that concerns one template.
-type EventItem struct {
-	TemplateID string
-	Status     string // SubscribeStatusString: accept, reject, ban
-	MsgID      string // the ID of a sent message
-	ErrorCode  int64  // zero means delivered
-}
-
 // HandleEvent updates push consents or delivery states from a WeChat event. A consent that WeChat reports twice is
-// counted once. Events of an unknown user or of another kind are ignored.
-func (s *Service) HandleEvent(ctx context.Context, e Event) error {
+// counted once. Events of an unknown user or of another kind are ignored. The event must have been verified.
+func (s *Service) HandleEvent(ctx context.Context, e wechat.Event) error {
 	var residents []string
 	query := "SELECT resident_id FROM wechat_accounts WHERE app_id = ? AND open_id = ?"
-	if err := s.DB.Read(ctx).Raw(query, s.AppID, e.OpenID).Scan(&residents).Error; err != nil {
+	if err := s.DB.Read(ctx).Raw(query, s.AppID, e.From).Scan(&residents).Error; err != nil {
 		return fmt.Errorf("find whom an event is about: %w", err)
 	}
 	if len(residents) == 0 {
@@ -59,7 +42,7 @@ func (s *Service) HandleEvent(ctx context.Context, e Event) error {
 	})
 }
 
-func (s *Service) applyEventItem(tx *gorm.DB, resident string, e Event, i int) error {
+func (s *Service) applyEventItem(tx *gorm.DB, resident string, e wechat.Event, i int) error {
 	item := e.Items[i]
 	c := consentChange{resident, item.TemplateID, model.ConsentAccepted, e.At.UTC()}
 	switch {
@@ -87,7 +70,7 @@ WHERE id = ?`
 
 // recordArrival stores the delivery result that WeChat reports for a push. A push whose response was lost is thus known
 // to have arrived, and is not sent again.
-func (s *Service) recordArrival(tx *gorm.DB, resident string, item EventItem) error {
+func (s *Service) recordArrival(tx *gorm.DB, resident string, item wechat.Subscription) error {
 	var rows []model.InboxMessage
 	if err := tx.Raw(pushByMsgID, resident, item.MsgID).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find the message that was sent: %w", err)

@@ -100,7 +100,7 @@ func SendAll(tx *gorm.DB, all []model.InboxMessage) error {
 	err := store.InsertRows(tx, `resident_tidings (id, resident_id, staff_id, kind, about_type, about_id, text, asks, at,
 push_after, push_until, push_fields, push_urgent)`, rows)
 	if err != nil {
-		return fmt.Errorf("tell residents of %s %s: %w", all[0].AboutType, all[0].AboutID, err)
+		return fmt.Errorf("store messages about %s %s: %w", all[0].AboutType, all[0].AboutID, err)
 	}
 	return nil
 }

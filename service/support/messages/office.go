@@ -97,9 +97,6 @@ func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification
 	if err := tx.Raw(query, args).Scan(&whom).Error; err != nil {
 		return fmt.Errorf("find whom to tell of %s %s: %w", notification.AboutType, notification.AboutID, err)
 	}
-	if len(whom) == 0 {
-		return nil
-	}
 	message := notification.newMessage(at.UTC())
 	all := make([]model.InboxMessage, 0, len(whom))
 	for _, staffID := range whom {
@@ -107,8 +104,5 @@ func notifyAccounts(tx *gorm.DB, query string, args map[string]any, notification
 		message.StaffID = staffID
 		all = append(all, message)
 	}
-	if err := tx.CreateInBatches(all, 500).Error; err != nil {
-		return fmt.Errorf("tell the office of %s %s: %w", notification.AboutType, notification.AboutID, err)
-	}
-	return nil
+	return SendAll(tx, all)
 }

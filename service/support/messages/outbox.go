@@ -194,15 +194,11 @@ func (s *Service) openIDs(tx *gorm.DB, rows []model.InboxMessage) (map[string]st
 	for _, row := range rows {
 		residents = append(residents, row.ResidentID)
 	}
-	var accounts []struct{ ResidentID, OpenID string }
-	if err := tx.Raw(openIDsOf, s.AppID, residents).Scan(&accounts).Error; err != nil {
+	openIDs, err := store.ReadNames(tx, openIDsOf, s.AppID, residents)
+	if err != nil {
 		return nil, fmt.Errorf("find whom to push to: %w", err)
 	}
-	out := map[string]string{}
-	for _, a := range accounts {
-		out[a.ResidentID] = a.OpenID
-	}
-	return out, nil
+	return openIDs, nil
 }
 
 // sendClaimed sends the claimed pushes. When ctx ends or the lease is about to expire, it releases the rest.

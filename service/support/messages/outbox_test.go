@@ -327,8 +327,8 @@ func TestATapIsCountedOnceWhoeverReportsIt(t *testing.T) {
 	eachDesk(t, 1, func(d *desk) {
 		popup := func(at time.Time, status string) {
 			d.t.Helper()
-			d.must(d.HandleEvent(d.t.Context(), messages.Event{Name: messages.EventPopup, OpenID: "o0", At: at,
-				Items: []messages.EventItem{
+			d.must(d.HandleEvent(d.t.Context(), wechat.Event{Name: messages.EventPopup, From: "o0", At: at,
+				Items: []wechat.Subscription{
 					{TemplateID: "another's", Status: "accept"}, {TemplateID: news, Status: status},
 				}}))
 		}
@@ -350,11 +350,11 @@ func TestATapIsCountedOnceWhoeverReportsIt(t *testing.T) {
 			d.allow("r0", fmt.Sprint("more-", i), "accept")
 		}
 		d.allowed("r0", 20)
-		d.must(d.HandleEvent(d.t.Context(), messages.Event{Name: messages.EventChange, OpenID: "o0", At: d.now(),
-			Items: []messages.EventItem{{TemplateID: news, Status: "reject"}}}))
+		d.must(d.HandleEvent(d.t.Context(), wechat.Event{Name: messages.EventChange, From: "o0", At: d.now(),
+			Items: []wechat.Subscription{{TemplateID: news, Status: "reject"}}}))
 		d.allowed("r0", 0)
-		d.must(d.HandleEvent(d.t.Context(), messages.Event{Name: messages.EventPopup, OpenID: "a stranger", At: d.now(),
-			Items: []messages.EventItem{{TemplateID: news, Status: "accept"}}}))
+		d.must(d.HandleEvent(d.t.Context(), wechat.Event{Name: messages.EventPopup, From: "a stranger", At: d.now(),
+			Items: []wechat.Subscription{{TemplateID: news, Status: "accept"}}}))
 		var sum int
 		d.must(d.DB.Read(d.t.Context()).Raw("SELECT SUM(delta) FROM consent_entries").Scan(&sum).Error)
 		if sum != 0 {
@@ -371,8 +371,8 @@ func TestThePlatformsWordSettlesAMessageWithoutAnAnswer(t *testing.T) {
 		d.states("unknown 1")
 		sent := func(code int64) {
 			d.t.Helper()
-			d.must(d.HandleEvent(d.t.Context(), messages.Event{Name: messages.EventSent, OpenID: "o0", At: d.now(),
-				Items: []messages.EventItem{{TemplateID: news, MsgID: "77", ErrorCode: code}}}))
+			d.must(d.HandleEvent(d.t.Context(), wechat.Event{Name: messages.EventSent, From: "o0", At: d.now(),
+				Items: []wechat.Subscription{{TemplateID: news, MsgID: "77", ErrorCode: code}}}))
 		}
 		sent(0)
 		d.states("sent 1")

@@ -4,9 +4,11 @@ package settings
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"net/url"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -123,9 +125,23 @@ func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
 	return nil
 }
 
+// AddIfMissing stores a setting in a transaction of its own, unless it exists: another replica may have been first.
+func AddIfMissing(ctx context.Context, db *store.DB, keys *vault.Vault, name, value string) error {
+	err := store.Tx(ctx, db, func(tx *gorm.DB) error { return Add(tx, keys, name, value) })
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return nil
+	}
+	return err
+}
+
 // HasPath reports whether a public URL has a path. The clients load their files from the root of the host, so their
 // pages stay blank under a path.
 func HasPath(publicURL string) bool {
 	address, err := url.Parse(publicURL)
 	return err == nil && address.Host != "" && strings.Trim(address.Path, "/") != ""
 }
+
+var verifyFile = regexp.MustCompile(`^MP_verify_[A-Za-z0-9]{1,64}\.txt$`)
+
+// IsVerifyFile reports whether a name is that of a file by which WeChat verifies a domain.
+func IsVerifyFile(name string) bool { return verifyFile.MatchString(name) }
