@@ -248,10 +248,13 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
 //
 // Staff may normally refund more than is due, for example to return a payment made into the wrong account. That is
 // refused once the payer's refund is limited, for example after the lift project has ended or a settlement (结算) has
-// fixed the home's share.
+// fixed the home's share. It is also refused if a refund is due and another one awaits its check, because the two are
+// then probably the same refund entered twice.
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)
+	isBeingRefunded := st.RefundDue > 0 && entered > 0
+	isLimited := st.Refund.capped || isBeingRefunded
 	switch {
 	case v.Amount > st.BySource[v.Source]:
 		return false, ErrAboveReceived.WithExtra("at_most_fen", int64(max(st.BySource[v.Source], 0)))
@@ -261,7 +264,7 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 		return false, refusal
 	case v.Source == model.InKind:
 		return false, nil
-	case v.Amount <= most || !st.Refund.capped:
+	case v.Amount <= most || !isLimited:
 		return v.Amount <= most, nil
 	case v.Amount > sumFen(a.held):
 		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(most))
