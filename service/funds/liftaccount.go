@@ -1,7 +1,6 @@
 package funds
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -21,6 +20,8 @@ type LiftAccount struct {
 	agreed    *lifts.Agreed // nil if no agreement ever came into force
 	pledges   []PledgeView
 	parties   []*party
+	vouchers  []model.Voucher         // all but the rejected ones, with only some of their columns
+	proposers []string                // the staff who computed a settlement that awaits confirmation
 	spent     map[string]quantity.Fen // money spent, by source; excludes labour and goods
 	held      fenBySource             // money in the account, by source; excludes labour and goods
 	Bookings  int
@@ -87,33 +88,10 @@ func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
 	return s.ReceivedFor(tx, planID)
 }
 
-// newLiftAccount returns a lift's account with the plan's state and agreed shares, but no pledges or vouchers yet.
-func (s *Service) newLiftAccount(tx *gorm.DB, state *planState) (*LiftAccount, error) {
-	agreed, err := s.Lifts.AgreedShares(tx, state.State)
-	return &LiftAccount{state: state, agreed: agreed, spent: map[string]quantity.Fen{}, held: fenBySource{}}, err
-}
-
 func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (*LiftAccount, error) {
-	a, err := s.newLiftAccount(tx, state)
-	if err != nil {
-		return nil, err
-	}
-	var rows []model.Pledge
-	err = tx.Raw("SELECT p.* "+pledgesTo+" ORDER BY p.created_at, p.id", model.ForLift, a.planID()).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the pledges to lift plan %s: %w", a.planID(), err)
-	}
-	if a.pledges, err = s.computeOwnStates(tx, rows, map[string]*planState{a.planID(): state}); err != nil {
-		return nil, err
-	}
-	if err := a.readBookings(tx, a.groupPledges()); err != nil {
-		return nil, err
-	}
-	a.restoreShares()
-	if err := a.readSettlement(tx); err != nil {
-		return nil, err
-	}
-	return a, a.computeRefunds()
+	planID := state.Plan.Plan.ID
+	all, err := s.readLiftAccounts(tx, map[string]*planState{planID: state})
+	return all[planID], err
 }
 
 // Plan returns the lift plan that the account belongs to.
@@ -239,25 +217,10 @@ func (p *party) addHolding(h holding) {
 	}
 }
 
-const vouchersOfLift = `SELECT pledge_id, kind, source, amount, above_share, stage, entered_at FROM vouchers
-WHERE purpose_type = 'lift' AND purpose_id = ? AND stage <> 'rejected' ORDER BY checked_at, id`
-
-func (a *LiftAccount) readBookings(tx *gorm.DB, byPledge map[string]*party) error {
-	var vouchers []model.Voucher
-	if err := tx.Raw(vouchersOfLift, a.planID()).Scan(&vouchers).Error; err != nil {
-		return fmt.Errorf("read the vouchers of lift plan %s: %w", a.planID(), err)
-	}
-	a.applyVouchers(vouchers, byPledge)
-	totals, err := totalsOf(tx, Filter{Purpose: liftOf(a.planID())}, BySource)
-	for _, t := range totals {
-		a.applyTotal(t)
-	}
-	return err
-}
-
-func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[string]*party) {
-	for i := range vouchers {
-		switch v, payer := &vouchers[i], byPledge[vouchers[i].PledgeID]; {
+func (a *LiftAccount) applyVouchers(byPledge map[string]*party) {
+	for i := range a.vouchers {
+		v := &a.vouchers[i]
+		switch payer := byPledge[v.PledgeID]; {
 		case v.Stage == model.VoucherEntered:
 			a.Waiting++
 		case v.Stage != model.VoucherBooked || v.Source == model.InKind || payer == nil:
@@ -267,15 +230,19 @@ func (a *LiftAccount) applyVouchers(vouchers []model.Voucher, byPledge map[strin
 			payer.addRefund(v)
 		}
 	}
-	a.Bookings = len(vouchers) - a.Waiting
+	a.Bookings = len(a.vouchers) - a.Waiting
 }
 
-// applyTotal copies into the lift's account the amount spent and the balance of one source of money, from the ledger
-// total t. It ignores donated labour and goods.
-func (a *LiftAccount) applyTotal(t Total) {
-	if source := model.Source(t.Key); source != model.InKind {
-		a.spent[t.Key] = t.Out
-		a.held[source] = t.Balance()
+// applyTotals copies into the lift's account the amount spent and the balance of each source of money, from the
+// ledger's totals. It ignores donated labour and goods.
+func (a *LiftAccount) applyTotals(totals []liftTotal) {
+	a.spent = map[string]quantity.Fen{}
+	a.held = fenBySource{}
+	for _, t := range totals {
+		if source := model.Source(t.Key); source != model.InKind {
+			a.spent[t.Key] = t.Out
+			a.held[source] = t.Balance()
+		}
 	}
 }
 

@@ -3,6 +3,8 @@ package funds
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -20,8 +22,6 @@ type liftRows struct {
 	totals      []liftTotal
 	settlements []model.LiftSettlement
 	topUps      []model.TopUp
-	ledgers     []model.Ledger
-	changes     []model.PayAccountChange
 }
 
 type liftTotal struct {
@@ -43,25 +43,15 @@ WHERE s.plan_id IN ? AND s.stage = 'confirmed' AND t.revoked_at IS NULL`
 	changesOfLifts = "SELECT * FROM pay_account_changes WHERE purpose_type = 'lift' AND purpose_id IN ?"
 )
 
-// SumLiftAccounts returns a summary of each given lift plan's money (see ReadLiftAccount), by plan id. It reads the
-// plans together, with few SQL statements. Some plans need statements of their own, such as a revised plan that is not
-// in force, or a plan stored by an older release.
-func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]lift.Money, error) {
-	byPlan := make(map[string]*planState, len(states))
-	ids := make([]string, 0, len(states))
-	for _, state := range states {
-		byPlan[state.Plan.Plan.ID] = &planState{state.State}
-		ids = append(ids, state.Plan.Plan.ID)
+// readLiftAccounts reads the accounts of several lifts together, with their settlements and refunds applied. The
+// argument and the result are keyed by plan id.
+func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (map[string]*LiftAccount, error) {
+	ids := slices.Sorted(maps.Keys(states))
+	r, err := readLiftRows(tx, ids)
+	if err != nil {
+		return nil, err
 	}
-	var r liftRows
-	for query, into := range map[string]any{pledgesOfLifts: &r.pledges, vouchersOfLifts: &r.vouchers,
-		totalsOfLifts: &r.totals, settlementsOfLifts: &r.settlements, topUpsOfLifts: &r.topUps,
-		ledgersOfLifts: &r.ledgers, changesOfLifts: &r.changes} {
-		if err := tx.Raw(query, ids).Scan(into).Error; err != nil {
-			return nil, fmt.Errorf("read the accounts of some lifts: %w", err)
-		}
-	}
-	standings, err := s.computeOwnStates(tx, r.pledges, byPlan)
+	standings, err := s.computeOwnStates(tx, r.pledges, states)
 	if err != nil {
 		return nil, err
 	}
@@ -69,67 +59,105 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 	vouchers := store.GroupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
 	totals := store.GroupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
 	settlements := store.GroupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
-	sums := make(map[string]lift.Money, len(ids))
+	byPlan := make(map[string]*LiftAccount, len(ids))
 	for _, id := range ids {
-		a, err := s.newLiftAccount(tx, byPlan[id])
-		if err != nil {
+		a := &LiftAccount{state: states[id], pledges: pledges[id], vouchers: vouchers[id]}
+		if a.agreed, err = s.Lifts.AgreedShares(tx, a.state.State); err != nil {
 			return nil, err
 		}
-		a.pledges = pledges[id]
-		a.applyVouchers(vouchers[id], a.groupPledges())
-		for _, t := range totals[id] {
-			a.applyTotal(t.Total)
+		a.applyVouchers(a.groupPledges())
+		a.applyTotals(totals[id])
+		a.restoreShares()
+		for _, row := range settlements[id] {
+			if row.Stage == model.SettlementProposed {
+				a.proposers = append(a.proposers, row.ComputedBy)
+			} else if err := a.applySettlement(row, r.topUps); err != nil {
+				return nil, err
+			}
 		}
-		money, err := a.summarise(vouchers[id], settlements[id], r.topUps)
-		if err != nil {
+		if err := a.computeRefunds(); err != nil {
 			return nil, err
 		}
-		r.addPayAccount(&money, id)
+		byPlan[id] = a
+	}
+	return byPlan, nil
+}
+
+func readLiftRows(tx *gorm.DB, planIDs []string) (*liftRows, error) {
+	var r liftRows
+	err := scanForLifts(tx, planIDs, map[string]any{pledgesOfLifts: &r.pledges, vouchersOfLifts: &r.vouchers,
+		totalsOfLifts: &r.totals, settlementsOfLifts: &r.settlements})
+	isConfirmed := func(row model.LiftSettlement) bool { return row.Stage == model.SettlementConfirmed }
+	if err != nil || !slices.ContainsFunc(r.settlements, isConfirmed) {
+		return &r, err
+	}
+	return &r, scanForLifts(tx, planIDs, map[string]any{topUpsOfLifts: &r.topUps})
+}
+
+// scanForLifts runs each query with the plan ids as its argument, and scans the rows into the query's destination.
+func scanForLifts(tx *gorm.DB, planIDs []string, destinations map[string]any) error {
+	for query, into := range destinations {
+		if err := tx.Raw(query, planIDs).Scan(into).Error; err != nil {
+			return fmt.Errorf("read the accounts of some lifts: %w", err)
+		}
+	}
+	return nil
+}
+
+// SumLiftAccounts returns a summary of each given lift plan's money (see ReadLiftAccount), by plan id. It reads the
+// plans together, with few SQL statements. Some plans need statements of their own, such as a revised plan that is not
+// in force, or a plan stored by an older release.
+func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]lift.Money, error) {
+	byPlan := make(map[string]*planState, len(states))
+	for _, state := range states {
+		byPlan[state.Plan.Plan.ID] = &planState{state.State}
+	}
+	all, err := s.readLiftAccounts(tx, byPlan)
+	if err != nil {
+		return nil, err
+	}
+	var ledgers []model.Ledger
+	var changes []model.PayAccountChange
+	err = scanForLifts(tx, slices.Sorted(maps.Keys(all)),
+		map[string]any{ledgersOfLifts: &ledgers, changesOfLifts: &changes})
+	if err != nil {
+		return nil, err
+	}
+	sums := make(map[string]lift.Money, len(all))
+	for id, a := range all {
+		money := a.summarise()
+		a.addPayAccount(&money, ledgers, changes)
 		sums[id] = money
 	}
 	return sums, nil
 }
 
-func (r *liftRows) addPayAccount(m *lift.Money, planID string) {
-	for _, l := range r.ledgers {
-		if l.PurposeID == planID {
+func (a *LiftAccount) addPayAccount(m *lift.Money, ledgers []model.Ledger, changes []model.PayAccountChange) {
+	for _, l := range ledgers {
+		if l.PurposeID == a.planID() {
 			m.HasAccount = l.AccountNumber != ""
 			m.DueOn = l.DueOn
 		}
 	}
-	for _, c := range r.changes {
-		if c.PurposeID == planID {
+	for _, c := range changes {
+		if c.PurposeID == a.planID() {
 			m.Account = append(m.Account, c.EnteredBy)
 		}
 	}
 }
 
-// summarise applies the confirmed settlement and the refunds to the account, and returns the account's totals.
-func (a *LiftAccount) summarise(vouchers []model.Voucher, settlements []model.LiftSettlement,
-	topUps []model.TopUp) (lift.Money, error) {
-	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent)}
-	a.restoreShares()
-	for _, row := range settlements {
-		if row.Stage == model.SettlementProposed {
-			m.Settlement = append(m.Settlement, row.ComputedBy)
-			continue
-		}
-		if err := a.applySettlement(row, topUps); err != nil {
-			return m, err
-		}
-		if a.Confirmed != nil {
-			m.SettledOn = quantity.DateOf(*cmp.Or(row.ConfirmedAt, &row.ComputedAt))
-			m.IsOutdated = a.Confirmed.Outdated || a.Confirmed.IsReshared
-			m.UnpaidBills = a.unpaidBills()
-		}
-	}
-	if err := a.computeRefunds(); err != nil {
-		return m, err
+// summarise returns the account's totals.
+func (a *LiftAccount) summarise() lift.Money {
+	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent), Settlement: a.proposers}
+	if settled := a.Confirmed; settled != nil {
+		m.SettledOn = quantity.DateOf(*cmp.Or(settled.ConfirmedAt, &settled.ComputedAt))
+		m.IsOutdated = settled.Outdated || settled.IsReshared
+		m.UnpaidBills = a.unpaidBills()
 	}
 	m.NeedsSettlement = a.needsSettlement()
 	a.addPledgeSums(&m)
-	a.addVoucherDates(&m, vouchers)
-	return m, nil
+	a.addVoucherDates(&m)
+	return m
 }
 
 func (a *LiftAccount) addPledgeSums(m *lift.Money) {
@@ -141,7 +169,7 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 			m.Refundable += p.Standing.RefundDue
 			m.HasOverpayment = m.HasOverpayment || refund.IsOverpayment && p.Standing.RefundDue > 0
 		}
-		if p.PropertyID == "" || p.IsGift() {
+		if !p.IsLiftShare() {
 			continue
 		}
 		m.Received += sumFen(p.Standing.BySource) - p.Standing.BySource[model.InKind]
@@ -166,8 +194,8 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 	}
 }
 
-func (a *LiftAccount) addVoucherDates(m *lift.Money, vouchers []model.Voucher) {
-	for _, v := range vouchers {
+func (a *LiftAccount) addVoucherDates(m *lift.Money) {
+	for _, v := range a.vouchers {
 		switch {
 		case v.Stage == model.VoucherEntered:
 			m.Vouchers = append(m.Vouchers, v.EnteredBy)

@@ -147,23 +147,6 @@ func isSettled(tx *gorm.DB, of model.Purpose) (bool, error) {
 	return n > 0, nil
 }
 
-func (a *LiftAccount) readSettlement(tx *gorm.DB) error {
-	var rows []model.LiftSettlement
-	if err := tx.Raw("SELECT * "+confirmedSettlement, a.planID()).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("read the settlement of lift plan %s: %w", a.planID(), err)
-	}
-	if len(rows) == 0 {
-		return nil
-	}
-	row := rows[0]
-	var accepted []model.TopUp
-	err := tx.Raw("SELECT * FROM top_ups WHERE settlement_id = ? AND revoked_at IS NULL", row.ID).Scan(&accepted).Error
-	if err != nil {
-		return fmt.Errorf("read the top-ups of settlement %s: %w", row.ID, err)
-	}
-	return a.applySettlement(row, accepted)
-}
-
 // applySettlement loads row, the lift's confirmed settlement (结算), into a.Confirmed. It fills in the payments made so
 // far, and checks whether later events mean that staff must redo the settlement. answers are the homes' replies to
 // requests for an extra payment (补交).
