@@ -35,9 +35,9 @@ func (s *Service) checkAboveShare(tx *gorm.DB, p *PledgeView, part model.PledgeP
 	if !isTooMuch || v.Source != model.Cash || !p.IsLiftShare() {
 		return refusal
 	}
-	var entered []model.PledgePart
-	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
-		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
+	entered, err := ListUncheckedReceipts(tx, p.ID)
+	if err != nil {
+		return err
 	}
 	open := max(newReceivable(p, nil, entered).Open, 0)
 	v.AboveShare = max(v.Amount-open, 0)

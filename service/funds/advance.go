@@ -1,7 +1,6 @@
 package funds
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -26,9 +25,9 @@ func advanceHousingFund(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	if v.Kind != model.Receipt || v.Source != model.Cash || p.MayAdvance() == 0 {
 		return nil
 	}
-	var entered []model.PledgePart
-	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
-		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
+	entered, err := ListUncheckedReceipts(tx, p.ID)
+	if err != nil {
+		return err
 	}
 	lacking := v.Amount + amountFrom(entered, model.Cash) - p.RoomFor(model.Cash)
 	moved := min(lacking, p.MayAdvance()-amountFrom(entered, model.HousingFund))

@@ -45,9 +45,9 @@ func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string
 	if err != nil {
 		return nil, err
 	}
-	var entered []model.PledgePart
-	if err := db.Raw(receiptsEntered, ids).Scan(&entered).Error; err != nil {
-		return nil, fmt.Errorf("find the receipts entered for pledges: %w", err)
+	entered, err := ListUncheckedReceipts(db, ids...)
+	if err != nil {
+		return nil, err
 	}
 	found := make(map[string]Receivable, len(pledges))
 	for i := range pledges {

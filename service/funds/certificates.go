@@ -198,17 +198,8 @@ func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Vouche
 	for i := range of {
 		ids = append(ids, of[i].ID)
 	}
-	out := map[string][]model.Voucher{}
-	for some := range slices.Chunk(ids, store.IDsAtOnce) {
-		var rows []model.Voucher
-		if err := db.Raw(movedForPledges, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read what came in for pledges: %w", err)
-		}
-		for _, v := range rows {
-			out[v.PledgeID] = append(out[v.PledgeID], v)
-		}
-	}
-	return out, nil
+	rows, err := store.ScanByIDs[model.Voucher](db, "what came in for pledges", movedForPledges, ids)
+	return store.GroupBy(rows, func(v *model.Voucher) string { return v.PledgeID }), err
 }
 
 // certifiedShare returns the home's share of a lift's cost (分摊额) to print on a contribution certificate (出资证明). While a

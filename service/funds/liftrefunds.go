@@ -2,7 +2,6 @@ package funds
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -222,20 +221,14 @@ func (p *PledgeView) OpenRefund() (claim, due quantity.Fen) {
 	return max(st.Refund.Claim-st.SumLeaving(), 0), max(st.RefundDue-st.SumLeaving(), 0)
 }
 
-const refundsEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers
-WHERE pledge_id = ? AND stage = 'entered' AND kind = 'refund' AND source <> 'in_kind'`
-
 // checkLiftRefund validates a refund from a lift's account that is being entered. The same pledge's refunds that await
 // their second check are deducted from the refund due.
-func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
-	var entered quantity.Fen
-	if err := tx.Raw(refundsEntered, v.PledgeID).Scan(&entered).Error; err != nil {
-		return fmt.Errorf("add up the refunds entered for pledge %s: %w", v.PledgeID, err)
-	}
+func (s *Service) checkLiftRefund(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
 	a, err := s.ReadLiftAccount(tx, v.PurposeID)
 	if err != nil {
 		return err
 	}
+	entered := p.Standing.SumLeaving() - p.Standing.Leaving[model.InKind]
 	if isDue, err := a.checkRefund(v, entered); isDue || err != nil {
 		return err
 	}

@@ -25,15 +25,11 @@ type earlierPledge struct {
 	Money map[model.Source]quantity.Fen `gorm:"-"`
 }
 
-const (
-	earlierPledges = `SELECT p.*, CASE WHEN EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b
+const earlierPledges = `SELECT p.*, CASE WHEN EXISTS (SELECT 1 FROM ` + registry.ActiveBindings + ` b
 WHERE b.resident_id = p.resident_id AND b.property_id = p.property_id AND b.relation = 'owner') THEN 1
 ELSE 0 END AS by_owner
 FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.property_id = ? AND p.collection_id = ''
 ORDER BY p.created_at, p.id`
-	receiptsEntered = `SELECT pledge_id, source, amount FROM vouchers WHERE pledge_id IN ? AND stage = 'entered'
-AND kind = 'receipt'`
-)
 
 // earlierOf returns a home's existing pledges (认缴) to a lift or estate, oldest first. Pledges made within a
 // fund-raising collection (筹资) are not included.
@@ -57,13 +53,9 @@ func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([
 	if err != nil {
 		return nil, err
 	}
-	var entered []struct {
-		PledgeID string
-		Source   model.Source
-		Amount   quantity.Fen
-	}
-	if err := tx.Raw(receiptsEntered, ids).Scan(&entered).Error; err != nil {
-		return nil, fmt.Errorf("find what waits for home %s: %w", propertyID, err)
+	entered, err := ListUncheckedReceipts(tx, ids...)
+	if err != nil {
+		return nil, err
 	}
 	for i := range rows {
 		r := &rows[i]

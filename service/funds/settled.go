@@ -337,9 +337,9 @@ func (p *PledgeView) RoomFor(source model.Source) quantity.Fen {
 // checkBalancePayment validates a payment of the amount that is still due on a pledge after a lift's final account
 // (结算). It accepts such a payment even if the pledge has lapsed (失效).
 func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
-	var entered []model.PledgePart
-	if err := tx.Raw(receiptsEntered, []string{p.ID}).Scan(&entered).Error; err != nil {
-		return fmt.Errorf("find the receipts entered for pledge %s: %w", p.ID, err)
+	entered, err := ListUncheckedReceipts(tx, p.ID)
+	if err != nil {
+		return err
 	}
 	left := max(p.Standing.StillToCome(), p.Standing.lateBalance())
 	for _, e := range entered {

@@ -284,18 +284,9 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 }
 
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
-	out := map[string][]model.PledgePart{}
-	for some := range slices.Chunk(ids, store.IDsAtOnce) {
-		var rows []model.PledgePart
-		if err := tx.Raw("SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source",
-			some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read the parts of pledges: %w", err)
-		}
-		for _, r := range rows {
-			out[r.PledgeID] = append(out[r.PledgeID], r)
-		}
-	}
-	return out, nil
+	const query = "SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source"
+	rows, err := store.ScanByIDs[model.PledgePart](tx, "the parts of pledges", query, ids)
+	return store.GroupBy(rows, func(part *model.PledgePart) string { return part.PledgeID }), err
 }
 
 func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*PledgeView, *planState, error) {

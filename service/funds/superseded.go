@@ -1,9 +1,6 @@
 package funds
 
 import (
-	"fmt"
-	"slices"
-
 	"gongdi/internal/store"
 
 	"gorm.io/gorm"
@@ -32,17 +29,12 @@ func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
 			refunded = append(refunded, id)
 		}
 	}
-	for some := range slices.Chunk(refunded, store.IDsAtOnce) {
-		var ids []string
-		err := tx.Raw("SELECT p.id FROM pledges p WHERE p.id IN ? AND "+hasSuccessor, some).Scan(&ids).Error
-		if err != nil {
-			return fmt.Errorf("find the successors of refunded pledges: %w", err)
-		}
-		for _, id := range ids {
-			s := byPledge[id]
-			s.superseded = true
-			byPledge[id] = s
-		}
+	const query = "SELECT p.id FROM pledges p WHERE p.id IN ? AND " + hasSuccessor
+	ids, err := store.ScanByIDs[string](tx, "the successors of refunded pledges", query, refunded)
+	for _, id := range ids {
+		s := byPledge[id]
+		s.superseded = true
+		byPledge[id] = s
 	}
-	return nil
+	return err
 }

@@ -1,7 +1,6 @@
 package funds
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -48,21 +47,15 @@ func askForLatestPledge(tx *gorm.DB, all []PledgeView) error {
 	var unsigned []string
 	for i := range all {
 		p := &all[i]
-		isShare := p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift()
-		if isShare && !p.signed && !p.Standing.Ended {
+		if p.IsLiftShare() && !p.signed && !p.Standing.Ended {
 			unsigned = append(unsigned, p.ID)
 		}
 	}
-	for some := range slices.Chunk(unsigned, store.IDsAtOnce) {
-		var ids []string
-		if err := tx.Raw(pledgedAgainSince, some).Scan(&ids).Error; err != nil {
-			return fmt.Errorf("find the pledges to other variants: %w", err)
-		}
-		for i := range all {
-			if slices.Contains(ids, all[i].ID) {
-				all[i].Standing.NotAsked = NotAskedOtherVariant
-			}
+	ids, err := store.ScanByIDs[string](tx, "the pledges to other variants", pledgedAgainSince, unsigned)
+	for i := range all {
+		if slices.Contains(ids, all[i].ID) {
+			all[i].Standing.NotAsked = NotAskedOtherVariant
 		}
 	}
-	return nil
+	return err
 }

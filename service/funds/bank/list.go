@@ -17,6 +17,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds"
 	"gongdi/service/registry"
 	"gongdi/service/support/access"
 )
@@ -159,15 +160,11 @@ func insertMovements(tx *gorm.DB, some []namedMovement) error {
 // BankListOf returns an imported bank statement by id. It returns fault.ErrNotFound if the statement lies outside the
 // caller's area.
 func (s *Service) BankListOf(ctx context.Context, caller model.Caller, id string) (*model.BankList, error) {
-	var list model.BankList
-	err := s.DB.Read(ctx).Raw("SELECT * FROM bank_lists WHERE id = ?", id).Take(&list).Error
-	switch {
-	case errors.Is(err, gorm.ErrRecordNotFound), err == nil && !caller.Covers(list.AreaCode):
+	list, err := store.One[model.BankList](s.DB.Read(ctx), "bank list "+id, "SELECT * FROM bank_lists WHERE id = ?", id)
+	if err == nil && !caller.Covers(list.AreaCode) {
 		return nil, fault.ErrNotFound
-	case err != nil:
-		return nil, fmt.Errorf("read bank list %s: %w", id, err)
 	}
-	return &list, nil
+	return list, err
 }
 
 // BankList returns one page of a bank statement's rows in their current state, with proposed pledges for the rows that
@@ -285,19 +282,14 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	}
 	delete(spellings, "")
 	names := slices.Sorted(maps.Keys(spellings))
+	owners, err := store.ScanByIDs[struct{ NameIndex, PropertyID string }](db, "the payers' homes", ownersNamed, names)
 	out := map[string][]string{}
-	for some := range slices.Chunk(names, store.IDsAtOnce) {
-		var found []struct{ NameIndex, PropertyID string }
-		if err := db.Raw(ownersNamed, some).Scan(&found).Error; err != nil {
-			return nil, fmt.Errorf("find whose homes payers own: %w", err)
-		}
-		for _, f := range found {
-			for _, name := range spellings[f.NameIndex] {
-				out[name] = append(out[name], f.PropertyID)
-			}
+	for _, o := range owners {
+		for _, name := range spellings[o.NameIndex] {
+			out[name] = append(out[name], o.PropertyID)
 		}
 	}
-	return out, nil
+	return out, err
 }
 
 // selectPledges returns an SQL query for the pledges (认缴) of a list of estates, leaving out those that are part of a
@@ -354,13 +346,17 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	if err != nil {
 		return err
 	}
-	held, err := listWaiting(db, rows)
+	ids := make([]string, len(rows))
+	for i := range rows {
+		ids[i] = rows[i].ID
+	}
+	held, err := funds.ListUncheckedReceipts(db, ids...)
 	if err != nil {
 		return err
 	}
 	waits := map[string]quantity.Fen{}
 	for _, h := range held {
-		waits[h.PledgeID+string(h.Source)] = h.Amount
+		waits[h.PledgeID+string(h.Source)] += h.Amount
 	}
 	hasValidShare := map[string]bool{} // by home
 	for i := range all {
@@ -386,23 +382,4 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 		}
 	}
 	return nil
-}
-
-const waitingForPledges = `SELECT pledge_id, source, SUM(amount) AS amount FROM vouchers
-WHERE pledge_id IN ? AND stage = 'entered' AND kind = 'receipt' GROUP BY pledge_id, source`
-
-// listWaiting sums the given pledges' receipts that await a second person's check (复核), by pledge and source of money.
-func listWaiting(db *gorm.DB, pledges []model.Pledge) (held []model.PledgePart, _ error) {
-	ids := make([]string, len(pledges))
-	for i := range pledges {
-		ids[i] = pledges[i].ID
-	}
-	for some := range slices.Chunk(ids, store.IDsAtOnce) {
-		var more []model.PledgePart
-		if err := db.Raw(waitingForPledges, some).Scan(&more).Error; err != nil {
-			return nil, fmt.Errorf("add up the receipts that await their check: %w", err)
-		}
-		held = append(held, more...)
-	}
-	return held, nil
 }

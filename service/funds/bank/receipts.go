@@ -1,7 +1,6 @@
 package bank
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -61,16 +60,9 @@ WHERE reference IN ? AND direction = 'in'`
 
 // groupRows runs a query for the given keys in batches, and groups the resulting rows by keyOf.
 func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
-	var all []T
-	keys = slices.Sorted(slices.Values(keys))
-	for some := range slices.Chunk(slices.Compact(keys), store.IDsAtOnce) {
-		var rows []T
-		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("look for what is stored of a bank's list: %w", err)
-		}
-		all = append(all, rows...)
-	}
-	return store.GroupBy(all, keyOf), nil
+	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
+	rows, err := store.ScanByIDs[T](db, "what is stored of a bank's list", query, keys)
+	return store.GroupBy(rows, keyOf), err
 }
 
 // addReceipts sets the Receipts of each incoming bank statement row to the receipt vouchers that already record its

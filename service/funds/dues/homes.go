@@ -2,7 +2,6 @@ package dues
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"gorm.io/gorm"
@@ -171,15 +170,10 @@ JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'dra
 // FindAskedPledges returns, by pledge id, the fund-raising collection (筹资) and the home that each given pledge (认缴)
 // belongs to. Pledges that are not part of a published collection are left out.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
+	rows, err := store.ScanByIDs[*AskedPledge](tx, "the collections of pledges", askedPledges, ids)
 	found := map[string]*AskedPledge{}
-	for some := range slices.Chunk(ids, store.IDsAtOnce) {
-		var rows []*AskedPledge
-		if err := tx.Raw(askedPledges, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("find the collections of pledges: %w", err)
-		}
-		for _, r := range rows {
-			found[r.PledgeID] = r
-		}
+	for _, r := range rows {
+		found[r.PledgeID] = r
 	}
-	return found, nil
+	return found, err
 }
