@@ -66,7 +66,7 @@ func (h *handlers) pledgeLift(ctx context.Context, home *registry.BoundHome, in 
 	if only := in.Body.OnlyIf; only != nil {
 		d.Most, d.LeastHomes = only.Most, only.Homes
 	}
-	return fundbody.AnswerWithPledge(h.Funds.PledgeLift(ctx, api.Caller(ctx), home.Relation, d))
+	return fundbody.AnswerWithPledge(h.Funds.MakePledge(ctx, api.Caller(ctx), home.Relation, d))
 }
 
 func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
@@ -90,7 +90,7 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 		PropertyID: tie.PropertyID,
 	}
 	in.Body.ApplyTo(&d, in.Body.Sources...)
-	return fundbody.AnswerWithPledge(h.Funds.PledgeEstate(ctx, caller, tie, d))
+	return fundbody.AnswerWithPledge(h.Funds.MakePledge(ctx, caller, tie.Relation, d))
 }
 
 func (h *handlers) myPledges(ctx context.Context,

@@ -35,10 +35,6 @@ func (s *Service) notifyOfBooking(tx *gorm.DB, v *model.Voucher) error {
 	if v.Source == model.InKind {
 		return nil
 	}
-	residents, err := s.ListHolderResidents(tx, rows)
-	if err != nil {
-		return err
-	}
 	n := messages.Notification{Kind: "collection", AboutType: "pledge", AboutID: p.ID, PushText: "您家的账有变动，请看一看"}
 	matter := "小区改造"
 	if p.PurposeType == model.ForLift {
@@ -46,5 +42,5 @@ func (s *Service) notifyOfBooking(tx *gorm.DB, v *model.Voucher) error {
 		matter = "装电梯"
 	}
 	n.Text = fmt.Sprintf("%s：%s\n%s，%s元。手机上不收钱，谁在手机上向您要都别给。", bookingNews[v.Kind], matter, p.Label, v.Amount)
-	return messages.Send(tx, residents[p.ID], n, s.Now())
+	return s.NotifyHolders(tx, &p.Pledge, n)
 }

@@ -65,9 +65,7 @@ func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.P
 		r.Asked = collected.Asked
 		r.Open = collected.Asked - st.Received + st.Refunded
 	}
-	for _, e := range entered {
-		r.Open -= e.Amount
-	}
+	r.Open -= sumParts(entered)
 	parts := p.Parts
 	advance := max(p.MayAdvance()-amountFrom(entered, model.HousingFund), 0)
 	mayPayCash := advance > 0 || p.IsLiftShare()

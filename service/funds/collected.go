@@ -11,7 +11,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
@@ -85,17 +84,17 @@ func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 			return ErrAboveReceived
 		}
 		if fen := p.Received - p.Refunded + p.Arriving; fen > 0 {
-			parts, rest = append(parts, model.PledgePart{PledgeID: pledgeID, Source: p.Source, Amount: fen}), rest-fen
+			parts, rest = append(parts, model.PledgePart{Source: p.Source, Amount: fen}), rest-fen
 		}
 	}
 	stage, due := model.PledgeMade, quantity.Date("")
 	if rest > 0 {
-		parts, due = append(parts, model.PledgePart{PledgeID: pledgeID, Source: model.Cash, Amount: rest}), c.DueOn
+		parts, due = append(parts, model.PledgePart{Source: model.Cash, Amount: rest}), c.DueOn
 	}
 	if len(parts) == 0 {
 		stage = model.PledgeWithdrawn
-	} else if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", pledgeID).Error; err != nil {
-		return fmt.Errorf("replace the parts of pledge %s: %w", pledgeID, err)
+	} else if err := storeParts(tx, pledgeID, joinParts(parts)); err != nil {
+		return err
 	}
 	// MySQL assigns from left to right, so the old promise must be read first.
 	err = tx.Exec(`UPDATE pledges SET said_paid_on = CASE WHEN ? OR promised = ? THEN said_paid_on ELSE '' END,
@@ -104,7 +103,7 @@ promised = ?, stage = ?, due_on = ?, updated_at = ? WHERE id = ?`,
 	if err != nil {
 		return fmt.Errorf("update pledge %s: %w", pledgeID, err)
 	}
-	return store.InsertAll(tx, joinParts(parts))
+	return nil
 }
 
 // enterCollected enters a receipt or a refund of a home in a collection (筹资). The caller must have locked the ledger.

@@ -27,7 +27,7 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *PledgeView) error {
 	if p.PurposeType == model.ForLift {
 		purpose = "电梯"
 	}
-	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, p.sumParts()))
+	n := DescribeEntry(&p.Pledge, fmt.Sprintf("答应为%s出%s元", purpose, sumParts(p.Parts)))
 	if p.IsUnpriced() {
 		n = DescribeEntry(&p.Pledge, "答应为"+purpose+p.describeOffer())
 	}
@@ -38,6 +38,6 @@ func (s *Service) notifyOfPledge(tx *gorm.DB, p *PledgeView) error {
 // entered for the home.
 func (s *Service) notifyOfTakingBack(tx *gorm.DB, p *PledgeView) error {
 	n := newNoteMessage(model.Object{Type: "lift_plan", ID: p.PurposeID},
-		fmt.Sprintf(noteTakenBack, p.Label, "装电梯愿意出"+p.sumParts().Words()))
+		fmt.Sprintf(noteTakenBack, p.Label, "装电梯愿意出"+sumParts(p.Parts).Words()))
 	return registry.SendToOwners(tx, p.PropertyID, n, s.Now())
 }

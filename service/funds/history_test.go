@@ -147,7 +147,7 @@ func (h *history) step() {
 	switch rapid.SampledFrom([]string{"pledge", "enter", "withdraw", "sign", "sign", "unsign", "receive", "receive",
 		"receive", "refund", "spend", "reverse", "reverse", "revise", "correct"}).Draw(h.T, "does") {
 	case "pledge":
-		if p, err := h.s.PledgeLift(ctx, h.owners[i], model.RelationOwner, d); h.did(err) {
+		if p, err := h.s.MakePledge(ctx, h.owners[i], model.RelationOwner, d); h.did(err) {
 			h.promised(home, promise{id: p.ID, version: version, sum: fen})
 		}
 	case "enter":

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -13,15 +14,11 @@ import (
 
 const pledgesOfPlan = "purpose_type = 'lift' AND purpose_id = ? AND stage <> 'withdrawn'"
 
-func (s *Service) lockPlanLedger(tx *gorm.DB, p *lifts.Plan) error {
-	return s.LockLedger(tx, liftOf(p.Plan.ID))
-}
-
 // StoreLapses implements lifts.Pledges. It finds the pledges that have lapsed (失效) in the lift plan's current state,
 // stores the cause on each, and returns how many newly lapsed. by is the id of the plan or annulment that caused the
 // lapse.
 func (s *Service) StoreLapses(tx *gorm.DB, state *lifts.State, by string) (lapsed int, _ error) {
-	if err := s.lockPlanLedger(tx, state.Plan); err != nil {
+	if err := s.LockLedger(tx, liftOf(state.Plan.Plan.ID)); err != nil {
 		return 0, err
 	}
 	rows, err := findPledges(tx, "lapse = '' AND "+pledgesOfPlan, state.Plan.Plan.ID)
@@ -50,7 +47,7 @@ AND v.stage IN ('entered', 'booked') AND v.entered_at >= ?)`
 // plan's pledges (认缴) that had lapsed (失效) because of e, except those with a refund since then, even a partial or
 // unchecked one. It returns the ids of the homes that still have a lapsed pledge afterwards, not counting gifts.
 func (s *Service) RestoreLapsed(tx *gorm.DB, p *lifts.Plan, e *model.Ending) (stayOut []string, _ error) {
-	if err := s.lockPlanLedger(tx, p); err != nil {
+	if err := s.LockLedger(tx, liftOf(p.Plan.ID)); err != nil {
 		return nil, err
 	}
 	if err := tx.Exec(restorePledges, p.Plan.ID, e.ID, e.EffectiveAt).Error; err != nil {
@@ -107,7 +104,7 @@ func (s *Service) resumeLapsed(tx *gorm.DB, row *model.Pledge, parts []model.Ple
 
 // CarryOver implements lifts.Pledges. It moves the valid pledges of the given homes to the new plan version p.
 func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
-	if err := s.lockPlanLedger(tx, p); err != nil {
+	if err := s.LockLedger(tx, liftOf(p.Plan.ID)); err != nil {
 		return err
 	}
 	err := tx.Exec("UPDATE pledges SET plan_version = ? WHERE lapse = '' AND property_id IN ? AND "+pledgesOfPlan,
@@ -121,7 +118,7 @@ func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 // FollowShares updates the homes' pledges (认缴) to match the lift plan p: each valid pledge gets the amount of its
 // home's share (分摊额). Gifts are left alone. It reports whether any pledge changed. It implements lifts.Pledges.
 func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ error) {
-	if err := s.lockPlanLedger(tx, p); err != nil {
+	if err := s.LockLedger(tx, liftOf(p.Plan.ID)); err != nil {
 		return false, err
 	}
 	for _, own := range p.Shares {
@@ -145,27 +142,21 @@ func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ erro
 // setShare sets a pledge's amount to share, the home's share of the lift's cost, and reports whether that changed it.
 // The payer and the due date stay unchanged.
 func (old *earlierPledge) setShare(tx *gorm.DB, share quantity.Fen) (changed bool, _ error) {
-	var pledged quantity.Fen
-	for _, part := range old.Parts {
-		pledged += part.Amount
-	}
-	if pledged == share {
+	if sumParts(old.Parts) == share {
 		return false, nil
 	}
 	return true, storeParts(tx, old.ID, old.spreadShare(share))
 }
 
+// storeParts replaces the stored parts of a pledge. It sets the pledge's id in each of the given parts.
 func storeParts(tx *gorm.DB, pledgeID string, parts []model.PledgePart) error {
 	if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", pledgeID).Error; err != nil {
-		return fmt.Errorf("change pledge %s: %w", pledgeID, err)
+		return fmt.Errorf("replace the parts of pledge %s: %w", pledgeID, err)
 	}
-	for _, part := range parts {
-		part.PledgeID = pledgeID
-		if err := tx.Create(&part).Error; err != nil {
-			return fmt.Errorf("change pledge %s: %w", pledgeID, err)
-		}
+	for i := range parts {
+		parts[i].PledgeID = pledgeID
 	}
-	return nil
+	return store.InsertAll(tx, parts)
 }
 
 // EverReceivedFor implements lifts.Pledges. It returns the amount received for a lift plan, without deducting refunds.

@@ -29,9 +29,7 @@ type LiftAnswer struct {
 }
 
 // isNotedYes reports whether the pledge is a home's agreement to pay its share of a lift, entered by a clerk (代记愿意).
-func (p *PledgeView) isNotedYes() bool {
-	return p.PurposeType == model.ForLift && p.PropertyID != "" && !p.IsGift() && p.CreatedBy != ""
-}
+func (p *PledgeView) isNotedYes() bool { return p.IsLiftShare() && p.CreatedBy != "" }
 
 // checkNotDeclined returns ErrHomeHasAnswered if a clerk enters a pledge (认缴) to pay a home's share of a lift, although
 // the owner has personally answered that the home will not pay. A home that has signed or paid is not refused.

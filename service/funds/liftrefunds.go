@@ -252,9 +252,8 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	case v.Amount > st.BySource[v.Source]:
 		return false, ErrAboveReceived.WithExtra("at_most_fen", int64(max(st.BySource[v.Source], 0)))
 	case v.Source == model.InKind && a.Confirmed != nil:
-		refusal := ErrAboveRefundDue.WithExtra("at_most_fen", int64(0))
-		refusal.Detail = "投工、捐物已计入结算的费用，不能退还"
-		return false, refusal
+		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(0)).
+			WithDetail("投工、捐物已计入结算的费用，不能退还")
 	case v.Source == model.InKind:
 		return false, nil
 	case v.Amount <= most || !isLimited:
@@ -262,9 +261,8 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	case v.Amount > sumFen(a.held):
 		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(most))
 	case a.isOutdated():
-		refusal := ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
-		refusal.Detail = "上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算"
-		return false, refusal
+		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
+			WithDetail("上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算")
 	}
 	return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
 }

@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -77,7 +78,7 @@ func (s *Service) checkWithinCost(tx *gorm.DB, p *PledgeView, state *planState) 
 		return nil
 	}
 	most := max(state.Plan.As.Terms.Bill.Cost, state.shareOf(p.PropertyID))
-	if p.sumParts() <= most {
+	if sumParts(p.Parts) <= most {
 		return nil
 	}
 	a, err := s.readAccountIn(tx, state)
@@ -85,7 +86,7 @@ func (s *Service) checkWithinCost(tx *gorm.DB, p *PledgeView, state *planState) 
 		return err
 	}
 	most = max(most, sumFen(a.spent)+a.unpaidBills())
-	if p.sumParts() > most {
+	if sumParts(p.Parts) > most {
 		return ErrAboveCost.WithExtra("at_most_fen", int64(most))
 	}
 	return nil
@@ -145,9 +146,8 @@ func (s *Service) withinSubsidy(tx *gorm.DB, part model.PledgePart, state *planS
 func (s *Service) withinBalance(tx *gorm.DB, p *PledgeView, part model.PledgePart) error {
 	balance, err := s.fundBalance(tx, p.PropertyID)
 	if errors.Is(err, errNoBalance) {
-		refusal := ErrAboveBalance.WithExtra("at_most_fen", int64(0))
-		refusal.Detail = "本户的维修资金余额尚未登记，须先由社区登记余额，才能用维修资金出资"
-		return refusal
+		return ErrAboveBalance.WithExtra("at_most_fen", int64(0)).
+			WithDetail("本户的维修资金余额尚未登记，须先由社区登记余额，才能用维修资金出资")
 	}
 	if err != nil {
 		return err
@@ -173,7 +173,7 @@ AND p.stage <> 'withdrawn' AND p.id <> ?`, p.PropertyID, p.ID).Scan(&rows).Error
 	if err != nil {
 		return 0, fmt.Errorf("find what home %s draws on: %w", p.PropertyID, err)
 	}
-	all, err := s.computeStates(tx, rows, map[string]*planState{})
+	all, err := s.ReadStandings(tx, rows)
 	open := quantity.Fen(0)
 	for _, other := range all {
 		for _, part := range other.Parts {
@@ -189,15 +189,11 @@ func (s *Service) fundBalance(tx *gorm.DB, propertyID string) (quantity.Fen, err
 	if err := s.DB.LockRows(tx, "maintenance_balances", "property_id = ?", propertyID); err != nil {
 		return 0, err
 	}
-	var rows []quantity.Fen
-	if err := tx.Raw("SELECT balance FROM maintenance_balances WHERE property_id = ?",
-		propertyID).Scan(&rows).Error; err != nil {
-		return 0, fmt.Errorf("read the maintenance fund of home %s: %w", propertyID, err)
+	b, err := readBalance(tx, propertyID)
+	if b == nil {
+		return 0, cmp.Or(err, errNoBalance)
 	}
-	if len(rows) == 0 {
-		return 0, errNoBalance
-	}
-	return rows[0], nil
+	return b.Balance, nil
 }
 
 // RecordBalance stores the balance of a home's maintenance fund (维修资金) account.
@@ -221,8 +217,12 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 
 // BalanceOf returns the recorded balance of a home's maintenance fund (维修资金) account, or nil if none is recorded.
 func (s *Service) BalanceOf(ctx context.Context, propertyID string) (*model.MaintenanceBalance, error) {
+	return readBalance(s.DB.Read(ctx), propertyID)
+}
+
+func readBalance(db *gorm.DB, propertyID string) (*model.MaintenanceBalance, error) {
 	var rows []model.MaintenanceBalance
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM maintenance_balances WHERE property_id = ?",
+	if err := db.Raw("SELECT * FROM maintenance_balances WHERE property_id = ?",
 		propertyID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the maintenance fund of home %s: %w", propertyID, err)
 	}

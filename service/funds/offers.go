@@ -106,10 +106,6 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *PledgeView, before model.Pledge
 	case !p.IsOffer():
 		return nil
 	}
-	givers, err := s.ListHolderResidents(tx, []model.Pledge{p.Pledge})
-	if err != nil {
-		return err
-	}
 	n := messages.Notification{Kind: "offer", AboutType: "pledge", AboutID: p.ID, PushText: "您自愿出的一份，社区确认了",
 		Text: fmt.Sprintf("您愿意为小区%s，社区确认了\n%s。谢谢您。", p.describeOffer(), p.Label)}
 	if p.IsGift() && p.MoneyToAsk() > 0 && p.PayTo.AccountNumber == "" {
@@ -119,7 +115,7 @@ func (s *Service) notifyOfAnswer(tx *gorm.DB, p *PledgeView, before model.Pledge
 		n.PushText = "您自愿出的一份，社区撤回了"
 		n.Text = fmt.Sprintf("您愿意为小区%s，社区撤回了\n%s。不用出了，有疑问请问社区。", p.describeOffer(), p.Label)
 	}
-	return messages.Send(tx, givers[p.ID], n, s.Now())
+	return s.NotifyHolders(tx, &p.Pledge, n)
 }
 
 // ListOffers returns one page of the households' voluntary offers (自愿出资出力) in the caller's area that are not withdrawn,

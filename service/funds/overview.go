@@ -87,10 +87,7 @@ type SourcePledgeSum struct{ Pledged, Paid quantity.Fen }
 // PledgedTo returns the sums of the valid pledges to a lift or estate, by source. An overpayment on one pledge does not
 // count towards another.
 func (s *Service) PledgedTo(ctx context.Context, of model.Purpose) (map[model.Source]SourcePledgeSum, error) {
-	return s.promisedTo(s.DB.Read(ctx), of)
-}
-
-func (s *Service) promisedTo(db *gorm.DB, of model.Purpose) (map[model.Source]SourcePledgeSum, error) {
+	db := s.DB.Read(ctx)
 	if a, err := s.readAdjustedAccount(db, of); err != nil {
 		return nil, err
 	} else if a != nil {

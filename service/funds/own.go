@@ -52,7 +52,7 @@ func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args .
 	if err != nil {
 		return nil, err
 	}
-	all, err := s.computeStates(db, rows, map[string]*planState{})
+	all, err := s.ReadStandings(db, rows)
 	if err != nil {
 		return nil, err
 	}

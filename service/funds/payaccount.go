@@ -20,10 +20,9 @@ const (
 	accounts    = "SELECT * FROM ledgers WHERE purpose_type IN ('estate', 'lift') AND purpose_id IN ?"
 	nameAccount = `UPDATE ledgers SET holder = ?, bank = ?, account_number = ?, due_on = ?
 WHERE purpose_type = ? AND purpose_id = ?`
-	dueFrom = `UPDATE pledges SET due_on = ?, updated_at = ? WHERE purpose_type = ? AND purpose_id = ?
-AND property_id <> '' AND stage <> 'withdrawn' AND collection_id = ''`
-	owedTo = `SELECT * FROM pledges WHERE purpose_type = ? AND purpose_id = ? AND property_id <> ''
-AND stage <> 'withdrawn' AND collection_id = '' ORDER BY id`
+	// owedTo is the SQL condition for the homes' pledges to a lift or estate, other than those in a collection.
+	owedTo  = "purpose_type = ? AND purpose_id = ? AND property_id <> '' AND stage <> 'withdrawn' AND collection_id = ''"
+	dueFrom = "UPDATE pledges SET due_on = ?, updated_at = ? WHERE " + owedTo
 
 	accountWaiting  = "SELECT * FROM pay_account_changes WHERE id = ?"
 	accountsWaiting = `SELECT c.*,
@@ -197,16 +196,12 @@ func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminde
 	if err := tx.Exec(dueFrom, to.DueOn, s.Now(), p.Type, p.ID).Error; err != nil {
 		return ReminderResult{}, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
 	}
-	var rows []model.Pledge
-	if err := tx.Raw(owedTo, p.Type, p.ID).Scan(&rows).Error; err != nil {
-		return ReminderResult{}, fmt.Errorf("find who pays to %s %s: %w", p.Type, p.ID, err)
-	}
-	all, err := s.computeStates(tx, rows, map[string]*planState{})
+	rows, err := findPledges(tx, owedTo, p.Type, p.ID)
 	if err != nil {
 		return ReminderResult{}, err
 	}
 	if err := dues.AnnounceAccount(tx, p.ID, s.Now()); err != nil {
 		return ReminderResult{}, err
 	}
-	return s.notifyWhoOwes(tx, p, all, "答应出的钱可以交了")
+	return s.notifyWhoOwes(tx, p, rows, "答应出的钱可以交了")
 }

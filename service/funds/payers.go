@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
+	"gongdi/service/support/messages"
 )
 
 // household holds a home's owners and residents, with the data needed to work out which person made, owes or paid each
@@ -230,6 +231,15 @@ func (s *Service) ListHolderResidents(tx *gorm.DB, pledges []model.Pledge) (map[
 		}
 	}
 	return out, err
+}
+
+// NotifyHolders sends a notification to the residents who owe a pledge and get its refunds.
+func (s *Service) NotifyHolders(tx *gorm.DB, p *model.Pledge, n messages.Notification) error {
+	residents, err := s.ListHolderResidents(tx, []model.Pledge{*p})
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, residents[p.ID], n, s.Now())
 }
 
 // residentsToRemind returns, by pledge id, the ids of the residents who should be reminded to pay each pledge (认缴). It

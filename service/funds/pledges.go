@@ -59,8 +59,8 @@ type PledgeView struct {
 	arrivingMoney quantity.Fen // Arriving without goods and labour
 }
 
-func (p *PledgeView) sumParts() (sum quantity.Fen) {
-	for _, part := range p.Parts {
+func sumParts(parts []model.PledgePart) (sum quantity.Fen) {
+	for _, part := range parts {
 		sum += part.Amount
 	}
 	return sum
@@ -72,20 +72,31 @@ type author struct {
 	relation        model.Relation
 }
 
-// PledgeLift stores a resident's pledge (认缴) on the current version of a lift plan, normally replacing the home's
-// earlier pledge. Once the home has signed the cost agreement, its pledge to pay its share of the cost cannot be
-// replaced, though a voluntary gift still can.
-func (s *Service) PledgeLift(ctx context.Context, caller model.Caller, relation model.Relation,
+// MakePledge stores a resident's pledge (认缴) to a lift or to the estate's renewal works.
+//
+// A pledge to a lift must be on the plan's current version, and normally replaces the home's earlier pledge. Once the
+// home has signed the cost agreement, its pledge to pay its share of the cost cannot be replaced, though a voluntary
+// gift still can.
+//
+// A pledge to an estate replaces what the same person pledged earlier from the same funding sources, except in a
+// fund-raising collection (筹资). An offer of labour or goods replaces only an earlier offer of the same kind.
+func (s *Service) MakePledge(ctx context.Context, caller model.Caller, relation model.Relation,
 	d Draft) (*PledgeView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		p, err := purposeOf(tx, d.Purpose)
 		if err != nil {
 			return nil, err
 		}
-		if err := p.checkVersion(d.Version); err != nil {
+		if p.Type == model.ForLift {
+			if err := p.checkVersion(d.Version); err != nil {
+				return nil, err
+			}
+		}
+		out, err := s.insertPledge(tx, p, d, author{resident: caller.ID, relation: relation})
+		if err != nil {
 			return nil, err
 		}
-		return s.insertPledge(tx, p, d, author{resident: caller.ID, relation: relation})
+		return out, s.moderateNote(tx, caller, out)
 	})
 }
 
@@ -99,24 +110,6 @@ func (p *Purpose) checkVersion(version int) error {
 		return ErrVersionPast.WithExtra("version", p.Version)
 	}
 	return nil
-}
-
-// PledgeEstate stores a resident's pledge (认缴) towards the estate's renewal works. It replaces what the same person
-// pledged earlier from the same funding sources, except in a fund-raising collection (筹资). An offer of labour or goods
-// replaces only an earlier offer of the same kind.
-func (s *Service) PledgeEstate(ctx context.Context, caller model.Caller, t *registry.BoundHome,
-	d Draft) (*PledgeView, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
-		p, err := purposeOf(tx, d.Purpose)
-		if err != nil {
-			return nil, err
-		}
-		out, err := s.insertPledge(tx, p, d, author{resident: caller.ID, relation: t.Relation})
-		if err != nil {
-			return nil, err
-		}
-		return out, s.moderateNote(tx, caller, out)
-	})
 }
 
 // Enter stores a pledge that staff enter on a contributor's behalf, notifies the owners if it is a home's pledge, and
@@ -238,19 +231,12 @@ func (s *Service) writePledge(tx *gorm.DB, p *PledgeView, before bool) error {
 	if err := s.setPledgePayer(tx, &p.Pledge); err != nil {
 		return err
 	}
-	for i := range p.Parts {
-		p.Parts[i].PledgeID = p.ID
-	}
-	accounts, err := accountsOf(tx, []model.Pledge{p.Pledge})
-	if err != nil {
+	var err error
+	if p.PayTo, err = ReadPayAccount(tx, p.PurposeID); err != nil {
 		return err
 	}
-	p.PayTo = accounts[p.PurposeID]
 	if due := p.PayTo.DueOn; p.DueOn == "" && p.PropertyID != "" && due >= quantity.DateOf(p.UpdatedAt) {
 		p.DueOn = due
-	}
-	if err := tx.Exec("DELETE FROM pledge_parts WHERE pledge_id = ?", p.ID).Error; err != nil {
-		return fmt.Errorf("replace pledge %s: %w", p.ID, err)
 	}
 	save := tx.Create
 	if before {
@@ -259,10 +245,7 @@ func (s *Service) writePledge(tx *gorm.DB, p *PledgeView, before bool) error {
 	if err := save(&p.Pledge).Error; err != nil {
 		return fmt.Errorf("keep a pledge: %w", err)
 	}
-	if err := tx.Create(&p.Parts).Error; err != nil {
-		return fmt.Errorf("keep the parts of pledge %s: %w", p.ID, err)
-	}
-	return nil
+	return storeParts(tx, p.ID, p.Parts)
 }
 
 // labelOf returns the label of a pledging home, or "" if propertyID is empty. It returns a validation error if the home

@@ -14,11 +14,8 @@ import (
 	"gongdi/service/support/messages"
 )
 
-const (
-	duePledges = `SELECT p.* FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ? AND p.stage <> 'withdrawn'
-AND p.due_on <> '' AND p.due_on <= ?
-AND p.reminded_on <> ? ORDER BY p.id`
-)
+const duePledges = `purpose_type = ? AND purpose_id = ? AND stage <> 'withdrawn'
+AND due_on <> '' AND due_on <= ? AND reminded_on <> ?`
 
 // DueSoon is the number of days before the due date from which a household is reminded to pay.
 const DueSoon = 7
@@ -37,15 +34,11 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 			return ReminderResult{}, err
 		}
 		today := quantity.DateOf(s.Now())
-		var rows []model.Pledge
-		if err := tx.Raw(duePledges, p.Type, p.ID, today.AddDays(DueSoon), today).Scan(&rows).Error; err != nil {
-			return ReminderResult{}, fmt.Errorf("find what is due to %s %s: %w", p.Type, p.ID, err)
-		}
-		all, err := s.computeStates(tx, rows, map[string]*planState{})
+		rows, err := findPledges(tx, duePledges, p.Type, p.ID, today.AddDays(DueSoon), today)
 		if err != nil {
 			return ReminderResult{}, err
 		}
-		told, err := s.notifyWhoOwes(tx, p, all, "答应出的钱快到期了")
+		told, err := s.notifyWhoOwes(tx, p, rows, "答应出的钱快到期了")
 		if err != nil {
 			return ReminderResult{}, err
 		}
@@ -57,9 +50,12 @@ func (s *Service) Remind(ctx context.Context, caller model.Caller, p *Purpose) (
 // notifyWhoOwes notifies the residents who still owe money on the given pledges. It skips some pledges, such as
 // disputed ones and those recently reported as paid. The message starts with the text in the argument why, followed by
 // the due date.
-func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, all []PledgeView, why string) (ReminderResult, error) {
-	all, err := s.dropDoubted(tx, all)
+func (s *Service) notifyWhoOwes(tx *gorm.DB, p *Purpose, rows []model.Pledge, why string) (ReminderResult, error) {
+	all, err := s.ReadStandings(tx, rows)
 	if err != nil {
+		return ReminderResult{}, err
+	}
+	if all, err = s.dropDoubted(tx, all); err != nil {
 		return ReminderResult{}, err
 	}
 	debtors, err := s.residentsToRemind(tx, all)

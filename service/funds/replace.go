@@ -166,27 +166,18 @@ func findContinuedPledge(all []earlierPledge, stays func(model.PledgePart) bool)
 	return at
 }
 
-func (old *earlierPledge) sumPaid() (sum quantity.Fen) {
-	for _, fen := range old.Money {
-		sum += fen
-	}
-	return sum
-}
+func (old *earlierPledge) sumPaid() quantity.Fen { return sumFen(old.Money) }
 
 // checkRaised checks that an existing pledge may be changed to parts, the new amounts per funding source. Each amount
 // must cover what was already paid from that source. If anything was paid, the new total must exceed it, or at least
 // equal it if the pledge has lapsed (失效). It returns ErrMoneyCameIn if either check fails.
 func (old *earlierPledge) checkRaised(parts []model.PledgePart) error {
-	pledged := quantity.Fen(0)
-	for _, p := range parts {
-		pledged += p.Amount
-	}
 	for source, fen := range old.Money {
 		if fen > amountFrom(parts, source) {
 			return ErrMoneyCameIn
 		}
 	}
-	if came := old.sumPaid(); came > 0 && came >= pledged && old.Lapse == "" {
+	if came := old.sumPaid(); came > 0 && came >= sumParts(parts) && old.Lapse == "" {
 		return ErrMoneyCameIn
 	}
 	return nil

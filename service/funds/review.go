@@ -131,14 +131,10 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 	if p == nil {
 		return nil
 	}
-	residents, err := s.ListHolderResidents(tx, []model.Pledge{p.Pledge})
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, residents[p.ID], messages.Notification{
+	return s.NotifyHolders(tx, &p.Pledge, messages.Notification{
 		Kind: "lift", AboutType: "pledge", AboutID: p.ID, PushText: "电梯的账有新消息，请看一看",
 		Text: text + "\n" + p.Label + "。手机上不收钱，也不会问您的银行密码。",
-	}, s.Now())
+	})
 }
 
 // restoreSettlement runs when the annulment of a lift's vote is reverted. If the annulment had made a final account

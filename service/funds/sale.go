@@ -52,7 +52,7 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 	if err != nil || len(rows) == 0 || len(d.Owners) == 0 {
 		return err
 	}
-	all, err := s.computeStates(r.Tx, rows, map[string]*planState{})
+	all, err := s.ReadStandings(r.Tx, rows)
 	if err != nil {
 		return err
 	}

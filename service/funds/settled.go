@@ -341,14 +341,10 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Vouch
 	if err != nil {
 		return err
 	}
-	left := max(p.Standing.StillToCome(), p.Standing.lateBalance())
-	for _, e := range entered {
-		left -= e.Amount
-	}
+	left := max(p.Standing.StillToCome(), p.Standing.lateBalance()) - sumParts(entered)
 	if left = min(left, p.RoomFor(v.Source)-amountFrom(entered, v.Source)); v.Amount > left {
-		refusal := ErrAbovePledge.WithExtra("at_most_fen", int64(max(left, 0)))
-		refusal.Detail = "登记的金额超过结算后应补的金额"
-		return refusal
+		return ErrAbovePledge.WithExtra("at_most_fen", int64(max(left, 0))).
+			WithDetail("登记的金额超过结算后应补的金额")
 	}
 	return s.checkLawful(tx, v)
 }

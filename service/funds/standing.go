@@ -210,10 +210,7 @@ type sums struct {
 // a full refund.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, Leaving: got.leaving,
-		LapsesIf: lapsesIf(p)}
-	for _, part := range parts {
-		st.Pledged += part.Amount
-	}
+		Pledged: sumParts(parts), LapsesIf: lapsesIf(p)}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	if state != nil && state.IsSuspended() { // even an ended pledge can have a settled balance
@@ -397,7 +394,7 @@ func (s *Service) listPledges(ctx context.Context, from string, args []any, offs
 	if err != nil {
 		return nil, 0, err
 	}
-	out, err := s.computeStates(db, rows, map[string]*planState{})
+	out, err := s.ReadStandings(db, rows)
 	if err != nil {
 		return nil, 0, err
 	}

@@ -83,12 +83,9 @@ func (h *handlers) ledgerBook(ctx context.Context, in *struct{ LedgerQuery }) (*
 }
 
 func (h *handlers) ledgerPaper(ctx context.Context, q LedgerQuery, most int) (document.LedgerList, error) {
-	var p *funds.Purpose
-	if q.Type != "" && q.ID != "" {
-		var err error
-		if p, err = h.findPurpose(ctx, PurposeQuery(q)); err != nil {
-			return document.LedgerList{}, err
-		}
+	p, err := h.findLedger(ctx, q)
+	if err != nil {
+		return document.LedgerList{}, err
 	}
 	return h.Funds.BuildLedgerList(ctx, api.Caller(ctx), q.toFilter(ctx), p, most)
 }

@@ -278,25 +278,24 @@ func (q LedgerQuery) toFilter(ctx context.Context) funds.Filter {
 	return funds.Filter{Area: api.Caller(ctx).AreaCode, Purpose: model.Purpose{Type: q.Type, ID: q.ID}}
 }
 
-// filterInArea returns the ledger filter for the query, limited to the caller's area. If the query gives both a type
-// and an ID, it returns an error for a lift plan or estate outside that area.
-func (h *handlers) filterInArea(ctx context.Context, q LedgerQuery) (funds.Filter, error) {
-	f := q.toFilter(ctx)
+// findLedger returns the lift plan or estate that the query names, or nil unless the query gives both a type and an ID.
+// It returns an error for one outside the caller's area.
+func (h *handlers) findLedger(ctx context.Context, q LedgerQuery) (*funds.Purpose, error) {
 	if q.Type == "" || q.ID == "" {
-		return f, nil
+		return nil, nil
 	}
-	_, err := h.findPurpose(ctx, PurposeQuery(q))
-	return f, err
+	return h.findPurpose(ctx, PurposeQuery(q))
 }
 
 func (h *handlers) showLedger(ctx context.Context, in *struct {
 	api.Page
 	LedgerQuery
 }) (*api.Body[ledgerBody], error) {
-	f, err := h.filterInArea(ctx, in.LedgerQuery)
+	p, err := h.findLedger(ctx, in.LedgerQuery)
 	if err != nil {
 		return nil, err
 	}
+	f := in.toFilter(ctx)
 	rows, total, err := h.Funds.Ledger(ctx, f, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
@@ -306,16 +305,12 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body := ledgerBody{List: api.ListOf(rows, total, ledgerItemOf), Balances: fundbody.Balances(sources)}
-	if in.Type != "" && in.ID != "" {
+	if p != nil {
 		o, err := h.Funds.OverviewOf(ctx, f.Purpose)
 		if err != nil {
 			return nil, err
 		}
 		view := fundbody.Overview(o)
-		p, err := h.findPurpose(ctx, PurposeQuery(in.LedgerQuery))
-		if err != nil {
-			return nil, err
-		}
 		views, _, err := h.Collections.ListCollections(ctx, api.Caller(ctx), p.ID, "", 0, 200)
 		if err != nil {
 			return nil, err
@@ -338,11 +333,10 @@ func (h *handlers) ledgerTotals(ctx context.Context, in *struct {
 	LedgerQuery
 	By funds.GroupBy `query:"by" default:"source" enum:"@ledger_by"`
 }) (*api.Body[api.List[totalBody]], error) {
-	f, err := h.filterInArea(ctx, in.LedgerQuery)
-	if err != nil {
+	if _, err := h.findLedger(ctx, in.LedgerQuery); err != nil {
 		return nil, err
 	}
-	rows, err := h.Funds.Totals(ctx, f, in.By)
+	rows, err := h.Funds.Totals(ctx, in.toFilter(ctx), in.By)
 	if err != nil {
 		return nil, err
 	}

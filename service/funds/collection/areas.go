@@ -14,7 +14,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
-	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 )
 
@@ -88,12 +87,9 @@ func (s *Service) ReviewAreas(ctx context.Context, caller model.Caller, of *mode
 		return fault.InvalidField("body.reason", "请写明原因")
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.lockCollection(tx, of)
+		c, err := s.lockOpen(tx, of)
 		if err != nil {
 			return err
-		}
-		if c.Stage != model.CollectionOpen {
-			return funds.ErrCollectionNotOpen
 		}
 		rate, err := readRate(tx, c)
 		if err != nil {

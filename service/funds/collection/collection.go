@@ -170,9 +170,7 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 			return err
 		}
 		if obstacle != "" {
-			refusal := ErrCollectionNotReady.WithExtra("obstacle", obstacle)
-			refusal.Detail = obstacle
-			return refusal
+			return ErrCollectionNotReady.WithExtra("obstacle", obstacle).WithDetail(obstacle)
 		}
 		rows := make([]model.CollectionHome, len(homes))
 		for i := range homes {
@@ -290,6 +288,15 @@ func (s *Service) lockCollection(tx *gorm.DB, of *model.Collection) (*model.Coll
 		return nil, err
 	}
 	return store.One[model.Collection](tx, "collection "+of.ID, s.DB.Locked(collectionByID), of.ID)
+}
+
+// lockOpen is like lockCollection, but returns funds.ErrCollectionNotOpen unless the collection is running.
+func (s *Service) lockOpen(tx *gorm.DB, of *model.Collection) (*model.Collection, error) {
+	c, err := s.lockCollection(tx, of)
+	if err == nil && c.Stage != model.CollectionOpen {
+		return nil, funds.ErrCollectionNotOpen
+	}
+	return c, err
 }
 
 func (s *Service) changeCollection(ctx context.Context, caller model.Caller, of *model.Collection, verb, note string,

@@ -53,12 +53,9 @@ func storeOwnAnswer(tx *gorm.DB, h *dues.AskedHome, declinedBy string) error {
 func (s *Service) NoteDecline(ctx context.Context, caller model.Caller, of *model.Collection, propertyID string,
 	isDeclined bool) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.lockCollection(tx, of)
+		c, err := s.lockOpen(tx, of)
 		if err != nil {
 			return err
-		}
-		if c.Stage != model.CollectionOpen {
-			return funds.ErrCollectionNotOpen
 		}
 		h, err := dues.ReadAskedHome(tx, c.ID, propertyID)
 		switch {

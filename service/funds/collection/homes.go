@@ -69,12 +69,9 @@ func (s *Service) CorrectAmount(ctx context.Context, caller model.Caller, of *mo
 		return fault.InvalidField("body.reason", "请写明原因")
 	}
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		c, err := s.lockCollection(tx, of)
+		c, err := s.lockOpen(tx, of)
 		if err != nil {
 			return err
-		}
-		if c.Stage != model.CollectionOpen {
-			return funds.ErrCollectionNotOpen
 		}
 		if asked%c.Unit() != 0 {
 			return fault.InvalidField("body.asked_fen", "这项筹资按整元收，应出金额不能带角、分")

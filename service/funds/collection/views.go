@@ -24,11 +24,8 @@ type View struct {
 }
 
 // ViewCollection returns a collection with its homes and totals.
-func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (*View, error) {
-	return s.viewCollection(s.DB.Read(ctx), c)
-}
-
-func (s *Service) viewCollection(db *gorm.DB, c *model.Collection) (v *View, err error) {
+func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (v *View, err error) {
+	db := s.DB.Read(ctx)
 	var homes []dues.AskedHome
 	var left quantity.Fen
 	var obstacle string
@@ -68,10 +65,10 @@ func (s *Service) decryptReasons(homes []dues.AskedHome) (err error) {
 	return nil
 }
 
-func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views []*View, err error) {
+func (s *Service) viewCollections(ctx context.Context, rows []model.Collection) (views []*View, err error) {
 	views = make([]*View, len(rows))
 	for i := range rows {
-		if views[i], err = s.viewCollection(db, &rows[i]); err != nil {
+		if views[i], err = s.ViewCollection(ctx, &rows[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -81,8 +78,7 @@ func (s *Service) viewCollections(db *gorm.DB, rows []model.Collection) (views [
 // ListCollections lists the collections of the caller's area, the newest first. Estate and stage are optional.
 func (s *Service) ListCollections(ctx context.Context, caller model.Caller, estateID string,
 	stage model.CollectionStage, offset, limit int) ([]*View, int64, error) {
-	db := s.DB.Read(ctx)
-	rows, total, err := store.Page[model.Collection](db, store.List{
+	rows, total, err := store.Page[model.Collection](s.DB.Read(ctx), store.List{
 		Of: "collections", Columns: "*", Order: "created_at DESC, id",
 		From: "FROM collections WHERE ? IN ('', estate_id) AND ? IN ('', stage) AND area_code BETWEEN ?",
 		Args: []any{estateID, stage, access.Area(caller.AreaCode)},
@@ -90,7 +86,7 @@ func (s *Service) ListCollections(ctx context.Context, caller model.Caller, esta
 	if err != nil {
 		return nil, 0, err
 	}
-	views, err := s.viewCollections(db, rows)
+	views, err := s.viewCollections(ctx, rows)
 	return views, total, err
 }
 
@@ -100,7 +96,7 @@ func (s *Service) ListPublishedCollections(ctx context.Context, estateID string)
 	if err != nil {
 		return nil, err
 	}
-	return s.viewCollections(s.DB.Read(ctx), rows)
+	return s.viewCollections(ctx, rows)
 }
 
 // DescribeBasis returns a Chinese phrase that states how the homes' amounts are computed, such as 每户500元.

@@ -14,7 +14,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
 	"gongdi/service/lifts"
-	"gongdi/service/support/messages"
 )
 
 // ErrTopUpChanged means that the top-up request (补交) being answered has changed or ended since it was displayed.
@@ -169,12 +168,8 @@ func (s *Service) notifyOfTopUp(tx *gorm.DB, a *funds.LiftAccount, line *funds.S
 	if row.EnteredBy == "" {
 		return s.NotifyOfBalance(tx, a, line, "记下了，您家"+promise+"。不对的话请找社区")
 	}
-	p := a.FindPledge(line.PledgeID).Pledge
-	residents, err := s.ListHolderResidents(tx, []model.Pledge{p})
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, residents[p.ID], funds.DescribeEntry(&p, promise), s.Now())
+	p := &a.FindPledge(line.PledgeID).Pledge
+	return s.NotifyHolders(tx, p, funds.DescribeEntry(p, promise))
 }
 
 // carryTopUps copies the homes' agreements to pay more than their signed shares (补交) from a lift's previous settlement
