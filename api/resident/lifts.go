@@ -88,13 +88,13 @@ type unitIntentsBody struct {
 	Campaign *time.Time                         `json:"campaign_started_at,omitempty"`
 }
 
-func (h *handlers) unitIntents(ctx context.Context, unitID string,
-	ties []registry.BoundHome) (*api.Body[unitIntentsBody], error) {
-	in, err := h.Lifts.IntentsOf(ctx, unitID)
+func (h *handlers) listLiftIntents(ctx context.Context, ties []registry.BoundHome,
+	path *UnitPath) (*api.Body[unitIntentsBody], error) {
+	in, err := h.Lifts.IntentsOf(ctx, path.UnitID)
 	if err != nil {
 		return nil, err
 	}
-	body := unitIntentsBody{UnitID: unitID, Homes: in.Homes, Least: lifts.MinAnswersShown, Shown: in.Shown()}
+	body := unitIntentsBody{UnitID: path.UnitID, Homes: in.Homes, Least: lifts.MinAnswersShown, Shown: in.Shown()}
 	if in.Shown() {
 		body.Answers, body.Counts = &in.Answers, api.Some(liftbody.LiftCounts(in))
 	}
@@ -118,17 +118,12 @@ type UnitPath struct {
 	UnitID string `path:"unit_id"`
 }
 
-func (h *handlers) listLiftIntents(ctx context.Context, home []registry.BoundHome,
-	in *UnitPath) (*api.Body[unitIntentsBody], error) {
-	return h.unitIntents(ctx, in.UnitID, home)
-}
-
 func (h *handlers) startCampaign(ctx context.Context, home []registry.BoundHome,
 	in *UnitPath) (*api.Body[unitIntentsBody], error) {
 	if _, err := h.Lifts.Start(ctx, api.Caller(ctx), in.UnitID); err != nil {
 		return nil, err
 	}
-	return h.unitIntents(ctx, in.UnitID, home)
+	return h.listLiftIntents(ctx, home, in)
 }
 
 func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in *struct {
@@ -161,7 +156,7 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 	if err != nil {
 		return nil, err
 	}
-	return h.unitIntents(ctx, in.UnitID, []registry.BoundHome{*tie})
+	return h.listLiftIntents(ctx, []registry.BoundHome{*tie}, &in.UnitPath)
 }
 
 // LiftPath is the path parameter {id}. It identifies a lift plan, but routes for pledges, collections and the like also
@@ -185,7 +180,7 @@ func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, _ *L
 		return nil, err
 	}
 	return api.NewDownload("application/pdf", "agreement.pdf",
-		func(w io.Writer) error { return h.Lifts.PrintAgreement(state, w) })
+		func(w io.Writer) error { return document.WriteLiftAgreement(w, state.Paper()) })
 }
 
 type agreementTextBody struct {
@@ -199,7 +194,8 @@ func (h *handlers) transcribeAgreement(ctx context.Context, plan *lifts.SeenPlan
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(agreementTextBody{Version: state.Plan.As.Version, Blocks: h.Lifts.TranscribeAgreement(state)}), nil
+	blocks := document.TranscribeAgreement(state.Paper())
+	return api.Answer(agreementTextBody{Version: state.Plan.As.Version, Blocks: blocks}), nil
 }
 
 // VariantBody holds one home's share and related amounts under one of its stairwell's lift plans.

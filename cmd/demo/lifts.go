@@ -7,6 +7,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
+	"gongdi/service/document"
 	"gongdi/service/lifts"
 	"gongdi/service/voting"
 )
@@ -118,7 +119,7 @@ func (s *Street) liftSteps(ctx context.Context) error {
 		return err
 	}
 	var scheme bytes.Buffer
-	if err := s.Lifts.PrintAgreement(state, &scheme); err != nil {
+	if err := document.WriteLiftAgreement(&scheme, state.Paper()); err != nil {
 		return err
 	}
 	paper, err := s.Files.Upload(ctx, s.clerk, &scheme)

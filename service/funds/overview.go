@@ -57,7 +57,7 @@ func (s *Service) standingCondition(db *gorm.DB, of model.Purpose) (where string
 		}
 	}
 	return standingPledges + whereNotLapsed, []any{of.Type, of.ID, of.Type, of.ID, signed, state.Plan.As.Version,
-		state.countPaying()}, nil
+		state.CountPaying()}, nil
 }
 
 func (s *Service) standingSum(db *gorm.DB, of model.Purpose) (*Overview, error) {

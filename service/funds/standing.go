@@ -130,15 +130,6 @@ func (s *planState) joinsLift(propertyID string) bool {
 	return h != nil && h.Share.Joins
 }
 
-func (s *planState) countPaying() (n int) {
-	for i := range s.Homes {
-		if s.Homes[i].Share.Fen > 0 {
-			n++
-		}
-	}
-	return n
-}
-
 func (s *Service) stateOf(tx *gorm.DB, p *model.Pledge) (*planState, error) {
 	if p.PurposeType != model.ForLift {
 		return nil, nil
@@ -186,7 +177,7 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 		return LapseVariant
 	case p.Most != nil && state.shareOf(p.PropertyID) > *p.Most:
 		return LapseShare
-	case p.LeastHomes != nil && state.countPaying() < *p.LeastHomes:
+	case p.LeastHomes != nil && state.CountPaying() < *p.LeastHomes:
 		return LapseHomes
 	}
 	return ""

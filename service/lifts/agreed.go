@@ -61,16 +61,8 @@ func (h *HomeState) Consents() bool {
 
 // Formed reports whether at least one home has a share to pay, and all such homes have signed the cost agreement.
 func (s *State) Formed() bool {
-	paying := 0
-	for i := range s.Homes {
-		if s.Homes[i].Share.Fen > 0 {
-			paying++
-			if !s.Homes[i].Signed() {
-				return false
-			}
-		}
-	}
-	return paying > 0
+	paying := s.CountPaying()
+	return paying > 0 && s.CountSigned() == paying
 }
 
 // InForce reports whether the cost agreement binds its signers (生效): the plan is open, the vote passed this version,

@@ -136,15 +136,7 @@ func (s *Service) markSignatures(r *endings.Run, rows []titledSignature, endingI
 }
 
 func notifyOfMark(r *endings.Run, s *titledSignature, deed string) error {
-	owners, err := registry.OwnersOf(r.Tx, []string{s.PropertyID}, r.Now)
-	if err != nil {
-		return err
-	}
-	var residents []string
-	for _, o := range owners {
-		residents = append(residents, o.ResidentID)
-	}
-	return messages.Send(r.Tx, residents, messages.Notification{
+	return registry.SendToOwners(r.Tx, s.PropertyID, messages.Notification{
 		Kind: "lift", AboutType: "lift_plan", AboutID: s.PlanID, PushText: "您家的电梯签字有变动，请看一看",
 		Text: "街道" + deed + "了您家在电梯方案上的签字，请看一看\n" + s.Title + "。有疑问请联系社区。",
 	}, r.Now)

@@ -34,7 +34,7 @@ func (p *Plan) lineage() []int { return slices.Concat(p.As.Joining.Keeps, []int{
 // homes join the lift (后加入).
 func (p *Plan) counts(row *model.LiftSignature) bool {
 	if row.Kind == model.LiftConsent { // A later joining does not change which property the lift occupies.
-		return row.Version >= p.lineage()[0] && row.Version <= p.As.Version
+		return p.Continues(row.Version)
 	}
 	return row.Version >= p.As.Joining.SignedFrom && slices.Contains(p.lineage(), row.Version)
 }
@@ -58,7 +58,7 @@ func (s *State) IsPending() bool {
 // agreement. A home is not listed if it did sign, and its signature only lapsed (失效) because the lift project ended.
 func (s *State) listUnsigned() (homes []string) {
 	for i := range s.Homes {
-		if h := &s.Homes[i]; h.Share.Fen > 0 && !h.Signed() && (h.Lapsed == nil || !h.Lapsed.Accept) {
+		if h := &s.Homes[i]; h.Lacks(model.LiftAgreement) && (h.Lapsed == nil || !h.Lapsed.Accept) {
 			homes = append(homes, h.Share.PropertyID)
 		}
 	}
@@ -124,7 +124,7 @@ func (s *State) Owes(propertyID string) bool {
 // SignsLast reports whether a home is the only one that has yet to sign a lift's cost agreement.
 func (s *State) SignsLast(propertyID string) bool {
 	return !s.Formed() && !slices.ContainsFunc(s.Homes, func(h HomeState) bool {
-		return h.Share.Fen > 0 && !h.Signed() && h.Share.PropertyID != propertyID
+		return h.Lacks(model.LiftAgreement) && h.Share.PropertyID != propertyID
 	})
 }
 

@@ -19,7 +19,7 @@ func (s *State) Note() string {
 		return SuspendedText + "其间不催缴、不收签字；已到的款项照常登记，退款照常办理。"
 	case s.Earlier != nil:
 		return fmt.Sprintf("后加入正在办理，还差 %s 签署。签齐以前，原出资户仍按第 %d 版协议出资；不再加入的，请取消后加入。",
-			s.listHomes(func(h *HomeState) bool { return h.Share.Fen > 0 && !h.Signed() }), s.Earlier.Plan.As.Version)
+			s.listHomes(func(h *HomeState) bool { return h.Lacks(model.LiftAgreement) }), s.Earlier.Plan.As.Version)
 	case !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return h.HasLapsed() }):
 		return ""
 	case s.End().IsByVote():

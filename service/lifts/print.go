@@ -3,7 +3,6 @@ package lifts
 import (
 	"context"
 	"fmt"
-	"io"
 	"math/big"
 
 	"gorm.io/gorm"
@@ -15,38 +14,6 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/support/identity"
 )
-
-// PrintAgreement writes the cost agreement (费用分摊协议) of a plan version to w as an A4 document for signing. It lists
-// homes but no personal names.
-func (s *Service) PrintAgreement(state *State, w io.Writer) error {
-	return document.WriteLiftAgreement(w, newLiftPaper(state))
-}
-
-// TranscribeAgreement returns the text of the printed cost agreement, for display on the phone.
-func (s *Service) TranscribeAgreement(state *State) []document.TextBlock {
-	return document.TranscribeAgreement(newLiftPaper(state))
-}
-
-// PrintCompensation writes the printable list of compensated homes and their amounts (补偿清单) to w.
-func (s *Service) PrintCompensation(state *State, w io.Writer) error {
-	return document.LiftCompensation(w, newLiftPaper(state))
-}
-
-// PrintSignatures writes the printable signature sheet for the homes (签字表) to w.
-func (s *Service) PrintSignatures(state *State, w io.Writer) error {
-	return document.LiftSignatures(w, newLiftPaper(state))
-}
-
-// PrintShares writes the table of each home's share of a lift's cost (分摊表) to w as an A4 document. SharesBook writes
-// the same table as .xlsx. The caller must first record the export with RecordSharesExport.
-func (s *Service) PrintShares(state *State, from model.Provenance, w io.Writer) error {
-	return document.LiftShares(w, newLiftPaper(state), from)
-}
-
-// SharesBook writes the table of each home's share (分摊表) to w as an .xlsx workbook.
-func (s *Service) SharesBook(state *State, from model.Provenance, w io.Writer) error {
-	return document.LiftSharesBook(w, newLiftPaper(state), from)
-}
 
 // RecordSharesExport records the export of a plan's table of shares in the audit log, and returns the author and time
 // to print on it.
@@ -61,24 +28,26 @@ func (s *Service) RecordSharesExport(ctx context.Context, caller model.Caller,
 	})
 }
 
-func newLiftPaper(state *State) document.LiftPaper {
-	as, t := state.Plan.As, state.Plan.As.Terms
+// Paper returns the content of the plan version's printed documents, such as the cost agreement (费用分摊协议) and the table of
+// shares (分摊表). It lists homes but no personal names. Call RecordSharesExport before writing the table of shares.
+func (s *State) Paper() document.LiftPaper {
+	as, t := s.Plan.As, s.Plan.As.Terms
 	p := document.LiftPaper{
-		Unit: state.Plan.Plan.UnitLabel, Title: as.Title, Version: as.Version, Digest: as.Digest, WrittenAt: as.CreatedAt,
-		Withdrawn: state.Plan.Plan.Stage == model.LiftWithdrawn,
+		Unit: s.Plan.Plan.UnitLabel, Title: as.Title, Version: as.Version, Digest: as.Digest, WrittenAt: as.CreatedAt,
+		Withdrawn: s.Plan.Plan.Stage == model.LiftWithdrawn,
 		Cost:      t.Bill.Cost, Compensation: t.Bill.Compensation, Subsidy: as.Subsidy, Other: t.Bill.Other,
 		ToShare:       as.ToShare,
 		YearlyUnknown: !t.Running.IsKnown() && !as.SignedBlankAsZero,
-		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(state.Plan), Clauses: t.Clauses,
+		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(s.Plan), Clauses: t.Clauses,
 		Works: t.Works, Edition: as.Edition,
 	}
-	if state.Verdict.HasEnded() || state.IsSuspended() {
-		p.VoteEnded = state.Verdict.CaveatText()
+	if s.Verdict.HasEnded() || s.IsSuspended() {
+		p.VoteEnded = s.Verdict.CaveatText()
 	}
-	if p.Joining = state.joiningText(); state.Rival != nil {
+	if p.Joining = s.joiningText(); s.Rival != nil {
 		p.VoteEnded = "本单元已有另一个方案生效"
 	}
-	p.Outside = state.describeOutside()
+	p.Outside = s.describeOutside()
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
 	}
@@ -86,11 +55,11 @@ func newLiftPaper(state *State) document.LiftPaper {
 		p.Items = append(p.Items, document.LiftItem{Name: item.Name, Fen: item.Fen})
 	}
 	whole := int64(0)
-	for i := range state.Homes {
-		whole += state.Homes[i].Share.Weight
+	for i := range s.Homes {
+		whole += s.Homes[i].Share.Weight
 	}
-	for i := range state.Homes {
-		h := &state.Homes[i]
+	for i := range s.Homes {
+		h := &s.Homes[i]
 		home := document.LiftHome{
 			Label: h.Share.Label, Floor: h.Share.Floor, Area: h.Share.Area, Joins: h.Share.Joins,
 			Weight: weightWords(t.Sharing.Mode, h.Share.Weight, whole), Fen: h.Share.Fen, Yearly: h.Share.Yearly,

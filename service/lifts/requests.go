@@ -42,6 +42,16 @@ func (h *HomeState) OwesAnswer(kind model.LiftPaper) bool {
 	return h.Lacks(kind) && !h.Refuses(kind) && !h.AwaitsCheck(kind)
 }
 
+// CountPaying returns how many homes have a share to pay.
+func (s *State) CountPaying() (n int) {
+	for i := range s.Homes {
+		if s.Homes[i].Share.Fen > 0 {
+			n++
+		}
+	}
+	return n
+}
+
 // CountSigned returns how many paying homes have signed.
 func (s *State) CountSigned() (n int) {
 	for i := range s.Homes {

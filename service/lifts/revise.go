@@ -288,7 +288,7 @@ func impactOfJoining(tx *gorm.DB, present, next *Plan, verdict voting.Verdict) (
 		return t, err
 	}
 	for _, h := range after.Homes {
-		if h.Share.Fen > 0 && !h.Signed() && before.Owes(h.Share.PropertyID) {
+		if h.Lacks(model.LiftAgreement) && before.Owes(h.Share.PropertyID) {
 			t.Signatures++
 		}
 	}

@@ -76,7 +76,7 @@ type ComputedShares struct {
 // computeShares validates a lift plan's terms and divides the cost among the homes of its stairwell.
 func computeShares(t *model.LiftTerms, homes []home) (*ComputedShares, error) {
 	if err := errors.Join(checkItems(t), checkHouseholds(t, homes), checkFloors(t, homes)); err != nil {
-		return nil, firstFault(err)
+		return nil, fault.First(err)
 	}
 	var r ComputedShares
 	var err error
@@ -200,12 +200,4 @@ func checkFloors(t *model.LiftTerms, homes []home) error {
 		why = fmt.Sprintf("本单元有 %d 户楼层未填，请先补全", len(missing))
 	}
 	return ErrTooFewFloors.At("body.subsidy.least_floors", why)
-}
-
-func firstFault(err error) error {
-	var f *fault.Error
-	if errors.As(err, &f) {
-		return f
-	}
-	return err
 }

@@ -173,7 +173,7 @@ func (w *gateFacts) unsignedText() string {
 	missing, silent := 0, 0
 	for i := range w.state.Homes {
 		h := &w.state.Homes[i]
-		if h.Share.Fen > 0 && !h.Signed() {
+		if h.Lacks(model.LiftAgreement) {
 			missing++
 		}
 		if !h.Consents() {

@@ -23,13 +23,8 @@ func (s *State) Summarize(propertyID string, isCollecting bool) *AgreementSummar
 	if at < 0 || hasSignedOutside(s.Homes[at]) {
 		return nil
 	}
-	paper := newLiftPaper(s)
-	paying := 0
-	for _, h := range paper.Homes {
-		if h.Fen > 0 {
-			paying++
-		}
-	}
+	paper := s.Paper()
+	paying := s.CountPaying()
 	summary := &AgreementSummary{
 		Lines:      document.SummarizeAgreement(paper, paper.Homes[at]),
 		Clauses:    paper.Clauses,

@@ -82,7 +82,7 @@ func (s *Service) agreementsOf(ctx context.Context, _ model.Caller, at *Estate) 
 			if err != nil {
 				return err
 			}
-			return s.Funds.Lifts.PrintAgreement(state, w)
+			return document.WriteLiftAgreement(w, state.Paper())
 		}})
 	}
 	return out, nil

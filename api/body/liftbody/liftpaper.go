@@ -89,7 +89,7 @@ func LiftState(s *lifts.State) LiftStateBody {
 	b := LiftStateBody{
 		Version: s.Plan.As.Version, Verdict: s.Verdict, Formed: s.Formed(), Waiting: s.Waiting, Signed: s.CountSigned(),
 		Homes: make([]LiftHomeStateBody, 0, len(s.Homes)), Joining: s.CanCancelJoining(), Note: s.Note(),
-		Suspended: s.IsSuspended(),
+		Suspended: s.IsSuspended(), Paying: s.CountPaying(),
 	}
 	if binding := s.VersionInForce(); binding != nil && !b.Suspended {
 		b.InForce, b.InForceVersion = true, binding.Plan.As.Version
@@ -102,9 +102,6 @@ func LiftState(s *lifts.State) LiftStateBody {
 	}
 	for i := range s.Homes {
 		h := &s.Homes[i]
-		if h.Share.Fen > 0 {
-			b.Paying++
-		}
 		b.Homes = append(b.Homes, LiftHomeStateBody{
 			LiftShareBody: LiftShare(h.Share), Signed: h.Signed(), Consents: h.Consents(),
 			Agreement: signatureOf(h.Agreement), Consent: signatureOf(h.Consent), Paper: signatureOf(h.Paper),

@@ -54,16 +54,10 @@ func (h *handlers) join(ctx context.Context, in *struct {
 	Body joinLiftRequest
 }) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.Join(ctx, api.Caller(ctx), in.ID, lifts.Newcomers(in.Body))
-	if err != nil {
-		return nil, err
-	}
-	return h.officeLift(ctx, p)
+	return h.officeLift(ctx, p, err)
 }
 
 func (h *handlers) cancelJoining(ctx context.Context, in *LiftPath) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.CancelJoining(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return h.officeLift(ctx, p)
+	return h.officeLift(ctx, p, err)
 }

@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/document"
 	"gongdi/service/doubts"
 	"gongdi/service/lifts"
 )
@@ -20,9 +21,9 @@ func (h *handlers) liftPapers(a *api.API) {
 	api.Handle(a, scan, h.liftScan)
 	for _, sheet := range []struct {
 		path  string
-		print func(*lifts.State, io.Writer) error
-	}{{"agreement.pdf", h.Lifts.PrintAgreement}, {"compensation.pdf", h.Lifts.PrintCompensation},
-		{"signatures.pdf", h.Lifts.PrintSignatures}} {
+		print func(io.Writer, document.LiftPaper) error
+	}{{"agreement.pdf", document.WriteLiftAgreement}, {"compensation.pdf", document.LiftCompensation},
+		{"signatures.pdf", document.LiftSignatures}} {
 		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+sheet.path, tag,
 			"a lift plan's paper to print and sign, A4", model.ReadLifts)),
 			func(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.File, error) {
@@ -30,15 +31,16 @@ func (h *handlers) liftPapers(a *api.API) {
 				if err != nil {
 					return nil, err
 				}
-				return api.NewDownload("application/pdf", sheet.path, func(w io.Writer) error { return sheet.print(state, w) })
+				return api.NewDownload("application/pdf", sheet.path,
+					func(w io.Writer) error { return sheet.print(w, state.Paper()) })
 			})
 	}
 	for _, table := range []struct {
 		path, mediaType, name string
-		write                 func(*lifts.State, model.Provenance, io.Writer) error
+		write                 func(io.Writer, document.LiftPaper, model.Provenance) error
 	}{
-		{"shares.pdf", staff.PDFType, "what each home pays, A4; logged", h.Lifts.PrintShares},
-		{"shares.xlsx", staff.WorkbookType, "what each home pays as a workbook; logged", h.Lifts.SharesBook},
+		{"shares.pdf", staff.PDFType, "what each home pays, A4; logged", document.LiftShares},
+		{"shares.xlsx", staff.WorkbookType, "what each home pays as a workbook; logged", document.LiftSharesBook},
 	} {
 		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+table.path, tag, table.name, model.ReadLifts)),
 			func(ctx context.Context, p *model.LiftPlan, in *struct {
@@ -53,7 +55,8 @@ func (h *handlers) liftPapers(a *api.API) {
 				if err != nil {
 					return nil, err
 				}
-				return api.NewDownload(table.mediaType, table.path, func(w io.Writer) error { return table.write(state, from, w) })
+				return api.NewDownload(table.mediaType, table.path,
+					func(w io.Writer) error { return table.write(w, state.Paper(), from) })
 			})
 	}
 }

@@ -146,10 +146,7 @@ func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struc
 	Version int `query:"version" minimum:"0" maximum:"100000" doc:"the number of an earlier version to return; defaults to the current version"`
 }) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.Read(ctx, plan, in.Version)
-	if err != nil {
-		return nil, err
-	}
-	return h.officeLift(ctx, p)
+	return h.officeLift(ctx, p, err)
 }
 
 func (h *handlers) showDrawing(ctx context.Context, in *struct {
@@ -166,7 +163,11 @@ type OfficeLiftBody struct {
 }
 
 // officeLift returns the staff response for a lift plan, with any proposed revision and the caller's allowed actions.
-func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan) (*api.Body[OfficeLiftBody], error) {
+// It returns err if that is not nil.
+func (h *handlers) officeLift(ctx context.Context, p *lifts.Plan, err error) (*api.Body[OfficeLiftBody], error) {
+	if err != nil {
+		return nil, err
+	}
 	present, err := h.Lifts.StateOf(ctx, &p.Plan, 0)
 	if err != nil {
 		return nil, err
@@ -222,10 +223,7 @@ func (h *handlers) reviseLift(ctx context.Context, in *struct {
 	}
 	p, err := h.Lifts.Revise(ctx, api.Caller(ctx), in.ID, lifts.Draft{Title: in.Body.Title, Terms: terms,
 		Reason: in.Body.Reason})
-	if err != nil {
-		return nil, err
-	}
-	return h.officeLift(ctx, p)
+	return h.officeLift(ctx, p, err)
 }
 
 func (h *handlers) withdrawLift(ctx context.Context, in *struct {
