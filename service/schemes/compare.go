@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"gorm.io/gorm"
 
@@ -97,28 +98,16 @@ type OpenContent struct {
 // Words returns the warning as Chinese text for display.
 func (w *Warning) Words() string {
 	words := map[scheme.Cause]string{scheme.NotAssessed: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
-	text := "提升类内容（" + joinNames(w.Early) + "）已安排资金，而下列房屋安全、地下管线内容尚未落实："
+	open := make([]string, len(w.Open))
 	for i, o := range w.Open {
-		if i > 0 {
-			text += "、"
-		}
-		text += o.Name + "（" + words[o.Cause] + "）"
+		open[i] = o.Name + "（" + words[o.Cause] + "）"
 	}
+	text := "提升类内容（" + strings.Join(w.Early, "、") + "）已安排资金，而下列房屋安全、地下管线内容尚未落实：" + strings.Join(open, "、")
 	text += "。应当先地下后地上，先解决房屋安全、后考虑功能提升"
 	if w.Policy == model.DefaultPolicy { // Only the default policy is known to contain this rule.
 		text += "（" + w.Policy.Number + "）"
 	}
 	return text + "。"
-}
-
-func joinNames(names []string) (text string) {
-	for i, n := range names {
-		if i > 0 {
-			text += "、"
-		}
-		text += n
-	}
-	return text
 }
 
 // WarningOn returns a warning if a scheme version funds comfort works (提升类) while safety or underground works, which

@@ -1,6 +1,7 @@
 package schemes
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -96,13 +97,7 @@ func (v *Version) setLines(lines []scheme.Line, offered map[string]model.SchemeL
 		}
 	}
 	slices.SortFunc(v.Lines, func(a, b model.SchemeLine) int {
-		if a.Position != b.Position {
-			return a.Position - b.Position
-		}
-		if a.Code < b.Code {
-			return -1
-		}
-		return 1
+		return cmp.Or(cmp.Compare(a.Position, b.Position), cmp.Compare(a.Code, b.Code))
 	})
 	return nil
 }

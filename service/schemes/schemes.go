@@ -6,7 +6,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -58,26 +57,20 @@ func (s *Service) findPlace(tx *gorm.DB, caller model.Caller, kind model.ScopeTy
 	if !known {
 		return nil, fault.InvalidField("body.scope.type", "范围应为小区、楼栋或单元")
 	}
-	var p Scope
-	err := tx.Raw(query+" AND retired_at IS NULL", id).Take(&p).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && !caller.Covers(p.AreaCode) {
+	p, err := store.One[Scope](tx, string(kind)+" "+id, query+" AND retired_at IS NULL", id)
+	if errors.Is(err, fault.ErrNotFound) || err == nil && !caller.Covers(p.AreaCode) {
 		return nil, fault.InvalidField("body.scope.id", "没有找到这个范围，或者不在您的辖区之内")
 	}
-	if err != nil {
-		return nil, fmt.Errorf("find %s %s: %w", kind, id, err)
-	}
-	return &p, nil
+	return p, err
 }
 
-const schemeByID = "SELECT * FROM schemes WHERE id = ?"
-
-func readScheme(tx *gorm.DB, query, id string) (*model.Scheme, error) {
-	return store.One[model.Scheme](tx, "scheme "+id, query, id)
+func readScheme(tx *gorm.DB, id string) (*model.Scheme, error) {
+	return store.One[model.Scheme](tx, "scheme "+id, "SELECT * FROM schemes WHERE id = ?", id)
 }
 
 // FindForStaff returns a scheme by id. It returns fault.ErrNotFound if the scheme lies outside the caller's area.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Scheme, error) {
-	row, err := readScheme(s.DB.Read(ctx), schemeByID, id)
+	row, err := readScheme(s.DB.Read(ctx), id)
 	if err == nil && !caller.Covers(row.AreaCode) {
 		return nil, fault.ErrNotFound
 	}
@@ -96,7 +89,7 @@ func (s *Service) lockScheme(tx *gorm.DB, id string) (*model.Scheme, error) {
 // FindForResident returns a scheme if it has a published version and the calling resident has a home in its estate.
 // Otherwise it returns fault.ErrNotFound.
 func (s *Service) FindForResident(ctx context.Context, caller model.Caller, id string) (*model.Scheme, error) {
-	row, err := readScheme(s.DB.Read(ctx), schemeByID, id)
+	row, err := readScheme(s.DB.Read(ctx), id)
 	if err != nil {
 		return nil, err
 	}

@@ -2,6 +2,7 @@
 package schemebody
 
 import (
+	"cmp"
 	"context"
 	"strconv"
 	"time"
@@ -136,18 +137,19 @@ type SchemeOpenBody struct {
 // SchemeOf returns the response for a version of a renewal scheme, with the result of the owners' vote, the approved
 // version and any warning. The argument latest is the number of the newest version that the caller may see.
 func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, latest int) (*api.Body[SchemeBody], error) {
-	facts := SchemeFacts{Latest: latest}
+	b := newSchemeBody(v, latest)
 	var err error
-	if facts.Approved, err = s.ApprovedVersion(ctx, &v.Scheme); err != nil {
+	if b.Approved, err = s.ApprovedVersion(ctx, &v.Scheme); err != nil {
 		return nil, err
 	}
-	if facts.Verdict, err = s.VerdictOn(ctx, v); err != nil {
+	if b.Verdict, err = s.VerdictOn(ctx, v); err != nil {
 		return nil, err
 	}
-	if facts.Warning, err = s.WarningOn(ctx, v); err != nil {
-		return nil, err
+	warning, err := s.WarningOn(ctx, v)
+	if warning != nil {
+		b.Warnings = append(b.Warnings, schemeWarning(warning))
 	}
-	return api.Answer(Scheme(v, facts)), nil
+	return api.Answer(b), err
 }
 
 // SchemeVersions names two versions of a scheme to be compared.
@@ -179,21 +181,12 @@ func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	return api.Answer(SchemeDiff(schemes.Compare(before, after))), nil
 }
 
-// SchemeFacts holds the derived data that the response for a scheme version needs.
-type SchemeFacts struct {
-	Latest, Approved int
-	Verdict          voting.Verdict
-	Warning          *schemes.Warning
-}
-
-// Scheme converts a scheme version and its derived data to the response body.
-func Scheme(v *schemes.Version, f SchemeFacts) SchemeBody {
+func newSchemeBody(v *schemes.Version, latest int) SchemeBody {
 	b := SchemeBody{
 		ID: v.Scheme.ID, EstateID: v.Scheme.EstateID, Scope: schemeScope(&v.Scheme), Status: v.Scheme.Stage,
 		Version: v.As.Version,
-		Latest:  f.Latest, Approved: f.Approved, Published: v.As.PublishedAt, MotionID: v.As.MotionID,
-		Verdict: f.Verdict,
-		Digest:  v.As.Digest, Reason: v.As.Reason, CreatedAt: v.As.CreatedAt, SchemeText: schemeText(&v.As),
+		Latest:  latest, Published: v.As.PublishedAt, MotionID: v.As.MotionID,
+		Digest: v.As.Digest, Reason: v.As.Reason, CreatedAt: v.As.CreatedAt, SchemeText: schemeText(&v.As),
 		PublishedTitle: v.As.PublishedTitle, CorrectedAt: v.As.CorrectedAt,
 
 		Estimate: v.As.Estimate, Found: v.As.Funds, Gap: max(0, v.As.Estimate-v.As.Funds),
@@ -213,16 +206,13 @@ func Scheme(v *schemes.Version, f SchemeFacts) SchemeBody {
 	for _, d := range v.As.Drawings {
 		b.Drawings = append(b.Drawings, SchemeDrawingBody(d))
 	}
-	if f.Warning != nil {
-		b.Warnings = append(b.Warnings, schemeWarning(f.Warning))
-	}
 	return b
 }
 
 func schemeWarning(w *schemes.Warning) SchemeWarningBody {
 	b := SchemeWarningBody{Code: "comfort_before_safety", Message: w.Words(), Early: w.Early}
 	for _, o := range w.Open {
-		b.Open = append(b.Open, SchemeOpenBody{Code: o.Code, Name: o.Name, Cause: o.Cause})
+		b.Open = append(b.Open, SchemeOpenBody(o))
 	}
 	return b
 }
@@ -360,8 +350,7 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 		b.Contents = append(b.Contents, change)
 	}
 	for _, f := range d.Funds {
-		b.Funds = append(b.Funds, SchemeFundChangeBody{Source: f.Source, Content: f.Content, Before: f.Before,
-			After: f.After})
+		b.Funds = append(b.Funds, SchemeFundChangeBody(f))
 	}
 	return b
 }
@@ -422,12 +411,8 @@ func (b *SchemeDraftBody) Draft(reason string) schemes.Draft {
 		EndsOn: b.EndsOn, Reason: reason,
 	}
 	for _, c := range b.Contents {
-		state := c.State
-		if state == "" {
-			state = scheme.Planned
-		}
-		d.Lines = append(d.Lines, scheme.Line{Code: c.Code, State: state, Quantity: c.Quantity,
-			Estimate: c.Estimate, Note: c.Note})
+		c.State = cmp.Or(c.State, scheme.Planned)
+		d.Lines = append(d.Lines, scheme.Line(c))
 	}
 	for _, f := range b.Funds {
 		d.Funds = append(d.Funds, model.SchemeFund{
