@@ -28,8 +28,8 @@ func (s *Service) RecordSharesExport(ctx context.Context, caller model.Caller,
 	})
 }
 
-// Paper returns the content of the plan version's printed documents, such as the cost agreement (费用分摊协议) and the table of
-// shares (分摊表). It lists homes but no personal names. Call RecordSharesExport before writing the table of shares.
+// Paper returns the content of the plan version's printed documents, such as the cost agreement (费用分摊协议) and the
+// table of shares (分摊表). It lists homes but no personal names. Call RecordSharesExport before writing that table.
 func (s *State) Paper() document.LiftPaper {
 	as, t := s.Plan.As, s.Plan.As.Terms
 	p := document.LiftPaper{
