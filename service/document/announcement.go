@@ -23,25 +23,26 @@ const resultName, annexName = "结果公告", "附件"
 // The page for the wall comes first, then the annex and any list of homes (door list), each with its own page numbers.
 // WallOnly includes the door list. The same result always produces the same bytes.
 func WriteResult(w io.Writer, r Result, part ResultPart) error {
-	if r.isPoll() && part != AnnexOnly {
+	if part == AnnexOnly {
+		about, what := r.paperName(resultName + annexName)
+		return writeSheet(w, about+what, func(s *sheet) {
+			a := &announcement{s, &r}
+			a.drawTop(about, what)
+			a.drawAnnex()
+		})
+	}
+	if r.isPoll() {
 		about, what := r.paperName(resultName)
 		return writeInParts(w, about+what, 1, 1, func(s *sheet, _, _ int) {
 			s.drawPollResult(&r)
 			(&announcement{s, &r}).drawAfterWall(part)
 		})
 	}
-	var a *announcement
-	var err error
-	if part == AnnexOnly {
-		if a, err = newSheetOf(&r, resultName+annexName); err == nil {
-			a.drawAnnex()
-		}
-	} else if a, err = newWall(&r); err == nil {
-		a.drawAfterWall(part)
-	}
+	a, err := newWall(&r)
 	if err != nil {
 		return fmt.Errorf("announce result: %w", err)
 	}
+	a.drawAfterWall(part)
 	return a.writeFile(w)
 }
 
@@ -88,19 +89,6 @@ type announcement struct {
 	r *Result
 }
 
-// newSheetOf starts a PDF about a motion and draws its title. paper is the kind of document, such as 结果公告. The title
-// combines it with the motion's subject, and says whether this is an owners' vote or a willingness poll (意愿征询).
-func newSheetOf(r *Result, paper string) (*announcement, error) {
-	about, what := r.paperName(paper)
-	s, err := newSheet(about + what)
-	if err != nil {
-		return nil, err
-	}
-	a := &announcement{s, r}
-	a.drawTop(about, what)
-	return a, nil
-}
-
 // drawTop draws the document's title, followed by a warning if the decision is annulled, replaced or challenged.
 func (a *announcement) drawTop(about, what string) {
 	a.drawTitle(about, what)
@@ -142,7 +130,7 @@ func (a *announcement) drawOutcome() {
 	}
 	a.drawHeading("计票结果")
 	if r.isPoll() {
-		a.drawFacts(textWidth,
+		a.drawFacts(
 			fact{"参与率", fmt.Sprintf("%s（参与%d户，共%d户）", percentText(r.Participating.Heads, r.Roll.Heads), r.Participating.Heads,
 				r.Roll.Heads)},
 			fact{"参与户中同意的比例", fmt.Sprintf("%s（同意%d户，参与%d户）", percentText(r.Agree.Heads, r.Participating.Heads), r.Agree.Heads,
@@ -174,10 +162,10 @@ func (a *announcement) drawMotion() {
 	}
 	a.drawHeading(what)
 	names := []fact{{"事项名称", r.Title}, {scope, r.Scope}, {"召集人", r.Convener}}
-	a.drawFacts(textWidth, append(names, r.ruleFacts()...)...)
+	a.drawFacts(append(names, r.ruleFacts()...)...)
 	a.drawFullQuestion()
 	a.drawOptions(r.Selection)
-	a.drawCitation()
+	a.drawCitation(r)
 }
 
 // drawFullQuestion draws the full text that was put to the vote, if the result has one.
@@ -188,9 +176,9 @@ func (a *announcement) drawFullQuestion() {
 	}
 }
 
-func (a *announcement) drawCitation() {
-	if a.r.Citation != "" {
-		a.drawNote("依据：" + a.r.Citation)
+func (s *sheet) drawCitation(r *Result) {
+	if r.Citation != "" {
+		s.drawNote("依据：" + r.Citation)
 	}
 }
 
@@ -207,7 +195,7 @@ func (a *announcement) drawPeriod() {
 	if p.EarlyReason != "" {
 		facts = append(facts, fact{"提前截止", "是。理由：" + p.EarlyReason})
 	}
-	a.drawFacts(textWidth, append(facts, p.extensionFacts()...)...)
+	a.drawFacts(append(facts, p.extensionFacts()...)...)
 }
 
 func (p Period) extensionFacts() (facts []fact) {

@@ -27,10 +27,8 @@ func questionNumber(i int) string { return "议题" + chineseNumeral(int64(i+1))
 // drawWording draws the full text of one motion (议题) of an owners' assembly, and the rule by which its votes are
 // counted.
 func (a *announcement) drawWording(q *Result) {
-	a.drawFacts(textWidth, append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)
-	if q.Citation != "" {
-		a.drawNote("依据：" + q.Citation)
-	}
+	a.drawFacts(append(q.ruleFacts(), fact{"全文", blankLines.ReplaceAllString(q.Text, "\n")})...)
+	a.drawCitation(q)
 }
 
 // drawOutcomes draws one table with the outcome of each motion (议题) of an owners' assembly (业主大会).
@@ -76,8 +74,8 @@ func (a *announcement) drawCounts() {
 // writeQuestions writes the outcomes of an owners' assembly (业主大会) on one worksheet, then a worksheet for each of its
 // motions (议题).
 func (b *book) writeQuestions(r *Result, from model.Provenance) {
-	t := b.newSheet("结果", field{"序号", 16}, field{"议题", 40}, field{"参与人数", 12}, field{"参与面积（㎡）", 18},
-		field{"结果", 40})
+	t := b.newSheet("结果", Head{"序号", 16}, Head{"议题", 40}, Head{"参与人数", 12}, Head{"参与面积（㎡）", 18},
+		Head{"结果", 40})
 	for i := range r.Questions {
 		q := &r.Questions[i]
 		t.addRow(questionNumber(i), q.Title, q.Participating.Heads, squareMetres(q.Participating.Area), q.outcomeText())

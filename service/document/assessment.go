@@ -65,48 +65,45 @@ func pointsText(hundredths int64) string {
 //
 // Law: 金府办〔2021〕140号 五(五), 「采取平时督导和定期考核相结合」、「考评通报」.
 func AssessmentBulletin(w io.Writer, a Assessment) error {
-	s, err := newSheet(a.Period + "老旧小区改造工作考核通报")
-	if err != nil {
-		return fmt.Errorf("write an assessment: %w", err)
-	}
-	s.drawTitle("老旧小区改造工作考核通报", "（"+a.Period+"）")
-	units := fmt.Sprintf("%d 个", len(a.Units))
-	if !a.Hidden {
-		units += fmt.Sprintf("，其中 %d 个有数据并参加排名", a.Ranked)
-	}
-	s.drawFacts(textWidth,
-		fact{"考核期", dayText(a.From) + "至" + dayText(a.Until)},
-		fact{"参评单位", units},
-		fact{"数据截至", instantText(a.AsOf)},
-		fact{"制表", a.Author},
-		fact{"版次", editionText(a)})
-	closing := []string{"百分率向下取到0.01%；本期没有数据的单位不列入。依据：" + a.Policy + "。"}
-	if !a.Hidden {
-		s.drawHeading("得分和名次")
-		s.drawTable(placesTable(a.Units))
-		s.drawNote("满分100分。名次按得分率由高到低，得分率相同的名次相同；没有任何数据的单位不参加排名。" +
-			"“有数据权重”是该单位本期有数据的指标的权重合计，得分率是指标得分占它的比例，再计加减分。")
-		s.drawItems(a.Units)
-		closing[0] = "各项得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%。依据：" + a.Policy + "。指标、权重和加减分由街道、县确定。"
-	}
-	for _, part := range []struct {
-		name      string
-		community bool
-	}{{"社区各项指标", true}, {"部门、单位各项指标", false}} {
-		t, labels := marksTable(a, part.community)
-		if len(t.rows) == 0 {
-			continue
+	return writeSheet(w, a.Period+"老旧小区改造工作考核通报", func(s *sheet) {
+		s.drawTitle("老旧小区改造工作考核通报", "（"+a.Period+"）")
+		units := fmt.Sprintf("%d 个", len(a.Units))
+		if !a.Hidden {
+			units += fmt.Sprintf("，其中 %d 个有数据并参加排名", a.Ranked)
 		}
-		s.drawHeading(part.name)
-		s.drawTable(t)
-		if part.community {
-			s.notes(labels)
-			continue
+		s.drawFacts(
+			fact{"考核期", dayText(a.From) + "至" + dayText(a.Until)},
+			fact{"参评单位", units},
+			fact{"数据截至", instantText(a.AsOf)},
+			fact{"制表", a.Author},
+			fact{"版次", editionText(a)})
+		closing := []string{"百分率向下取到0.01%；本期没有数据的单位不列入。依据：" + a.Policy + "。"}
+		if !a.Hidden {
+			s.drawHeading("得分和名次")
+			s.drawTable(placesTable(a.Units))
+			s.drawNote("满分100分。名次按得分率由高到低，得分率相同的名次相同；没有任何数据的单位不参加排名。" +
+				"“有数据权重”是该单位本期有数据的指标的权重合计，得分率是指标得分占它的比例，再计加减分。")
+			s.drawItems(a.Units)
+			closing[0] = "各项得分＝权重×分子÷分母，四舍五入到0.01分；百分率向下取到0.01%。依据：" + a.Policy + "。指标、权重和加减分由街道、县确定。"
 		}
-		closing = append(labels, closing...)
-	}
-	s.endingSealed(strings.Join(closing, "\n"), a.Issuer, dayText(a.Day))
-	return s.writeFile(w)
+		for _, part := range []struct {
+			name      string
+			community bool
+		}{{"社区各项指标", true}, {"部门、单位各项指标", false}} {
+			t, labels := marksTable(a, part.community)
+			if len(t.rows) == 0 {
+				continue
+			}
+			s.drawHeading(part.name)
+			s.drawTable(t)
+			if part.community {
+				s.notes(labels)
+				continue
+			}
+			closing = append(labels, closing...)
+		}
+		s.endingSealed(strings.Join(closing, "\n"), a.Issuer, dayText(a.Day))
+	})
 }
 
 func editionText(a Assessment) string {

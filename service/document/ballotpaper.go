@@ -1,6 +1,7 @@
 package document
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -457,9 +458,4 @@ func (p Papers) fillingInstructions() []string {
 	return append(lines, hand)
 }
 
-func orUnknown(text string) string {
-	if text == "" {
-		return "（登记不详，请填写）"
-	}
-	return text
-}
+func orUnknown(text string) string { return cmp.Or(text, "（登记不详，请填写）") }

@@ -40,7 +40,7 @@ func (s *sheet) drawLongForm(f BlankForm) {
 	if v.Stage == model.SurveyDraft {
 		s.drawVerdict(draftFormMark)
 	}
-	s.drawFacts(textWidth, fact{"调查单位", f.From.Unit}, fact{"调查范围", v.AudienceLabel},
+	s.drawFacts(fact{"调查单位", f.From.Unit}, fact{"调查范围", v.AudienceLabel},
 		fact{"截止时间", instantText(v.ClosesAt)})
 	if v.Intro != "" {
 		s.drawParagraph(v.Intro)

@@ -159,7 +159,7 @@ func letterSpacing(m measure, l line, indent float64) float64 {
 type fact struct{ name, value string }
 
 // drawFacts draws labelled values in two columns: the names on the left and the values beside them.
-func (s *sheet) drawFacts(width float64, facts ...fact) { s.drawFactsAt(left, width, facts...) }
+func (s *sheet) drawFacts(facts ...fact) { s.drawFactsAt(left, textWidth, facts...) }
 
 func (s *sheet) drawFactsAt(x, width float64, facts ...fact) {
 	m := s.newMeasure(bodySize, width, 0)

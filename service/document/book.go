@@ -106,21 +106,15 @@ type bookSheet struct {
 	row    int
 }
 
-// A field is a worksheet column's heading and its width in characters.
-type field struct {
-	head  string
-	width float64
-}
-
 // newSheet starts a worksheet whose header row is frozen and repeated on each printed page. The previous worksheet must
 // be finished first.
-func (b *book) newSheet(name string, fields ...field) *bookSheet {
+func (b *book) newSheet(name string, fields ...Head) *bookSheet {
 	return b.newGroupedSheet(name, nil, fields...)
 }
 
 // newGroupedSheet starts a worksheet. If groups is not empty, it holds a group name for each column, written in a row
 // above the column headings.
-func (b *book) newGroupedSheet(name string, groups []string, fields ...field) *bookSheet {
+func (b *book) newGroupedSheet(name string, groups []string, fields ...Head) *bookSheet {
 	rows := 1
 	if len(groups) > 0 {
 		rows = 2
@@ -128,8 +122,8 @@ func (b *book) newGroupedSheet(name string, groups []string, fields ...field) *b
 	widths := make([]float64, len(fields))
 	heads := make([]any, len(fields))
 	for i, f := range fields {
-		widths[i] = f.width
-		heads[i] = excelize.Cell{StyleID: b.styles.head, Value: f.head}
+		widths[i] = f.Width
+		heads[i] = excelize.Cell{StyleID: b.styles.head, Value: f.Name}
 	}
 	t := b.beginSheet(name, rows, widths)
 	if b.err == nil {
@@ -210,10 +204,7 @@ const (
 // setLayout sets a worksheet's print layout: landscape A4, or A3 if the worksheet is wide. A still wider worksheet
 // spans several A3 pages, with its first columns repeated on each.
 func (b *book) setLayout(name string, heads int, widths []float64) error {
-	whole := 0.0
-	for _, w := range widths {
-		whole += w
-	}
+	whole := sumWidths(widths)
 	const a4, a3 = 9, 8
 	size, across, wide, long, fit := a4, "landscape", 1, 0, true
 	titles := fmt.Sprintf("'%s'!$1:$%d", name, heads)
@@ -261,9 +252,7 @@ func (t *bookSheet) writeRow(cells []any) {
 	}
 	t.setRow(cells, lines)
 	for i := 0; first < t.row && i < len(cells); i++ {
-		from, errFrom := excelize.CoordinatesToCellName(i+1, first)
-		to, errTo := excelize.CoordinatesToCellName(i+1, t.row)
-		t.book.keepError(errors.Join(errFrom, errTo, t.stream.MergeCell(from, to)))
+		t.merge(i, 1, t.row-first+1)
 	}
 }
 
@@ -271,6 +260,14 @@ func (t *bookSheet) setRow(cells []any, lines int) {
 	t.row++
 	t.book.keepError(t.stream.SetRow(fmt.Sprintf("A%d", t.row), cells,
 		excelize.RowOpts{Height: float64(lines)*lineOfRow + 4}))
+}
+
+// merge merges a block of cells that starts at the zero-based column and ends in the last row written. The arguments
+// columns and rows are its width and height.
+func (t *bookSheet) merge(column, columns, rows int) {
+	from, errFrom := excelize.CoordinatesToCellName(column+1, t.row-rows+1)
+	to, errTo := excelize.CoordinatesToCellName(column+columns, t.row)
+	t.book.keepError(errors.Join(errFrom, errTo, t.stream.MergeCell(from, to)))
 }
 
 // emptyCells returns cells with the same styles as the given ones but no values.
@@ -312,10 +309,7 @@ func (t *bookSheet) writeAcrossColumns(name, text string) {
 	if t.book.err != nil {
 		return
 	}
-	whole := 0.0
-	for _, w := range t.widths[1:] {
-		whole += w
-	}
+	whole := sumWidths(t.widths[1:])
 	rows := []string{""}
 	for i, l := range inColumn(whole).wrapText(SafeText(text)) {
 		if i > 0 && i%linesOfRow == 0 {
@@ -339,9 +333,7 @@ func (t *bookSheet) writeAcrossColumns(name, text string) {
 		cells[0], cells[1] = t.book.newCell(name), t.book.newCell(row)
 		t.setRow(cells, min(len(inColumn(whole).wrapText(row)), linesOfRow))
 		if last > 1 {
-			from, errFrom := excelize.CoordinatesToCellName(2, t.row)
-			to, errTo := excelize.CoordinatesToCellName(last+1, t.row)
-			t.book.keepError(errors.Join(errFrom, errTo, t.stream.MergeCell(from, to)))
+			t.merge(1, last, 1)
 		}
 		name = ""
 	}

@@ -52,7 +52,7 @@ type CategoryChange struct {
 }
 
 func writeProposals(b *book, p CategorySuggestions) {
-	t := b.newSheet("分类调整", field{"系统推荐", 30}, field{"改为", 26}, field{"件数", 10}, field{"占有推荐的件数", 18})
+	t := b.newSheet("分类调整", Head{"系统推荐", 30}, Head{"改为", 26}, Head{"件数", 10}, Head{"占有推荐的件数", 18})
 	for _, c := range p.Changes {
 		t.addRow(c.From, c.To, c.Count, proportion{c.Count, p.Proposed})
 	}
@@ -67,10 +67,10 @@ func writeProposals(b *book, p CategorySuggestions) {
 func CaseStatistics(w io.Writer, part string, rows []CaseFigures, proposals CategorySuggestions,
 	from model.Provenance) error {
 	b := newBook(from)
-	t := b.newSheet("诉求件统计", field{part, 26}, field{"受理", 10}, field{"按期办结", 10}, field{"逾期", 10}, field{"在办未到期", 12},
-		field{"不予受理", 10}, field{"退回", 10}, field{"重办", 10},
-		field{"满意", 10}, field{"评价数", 10}, field{"满意率", 12}, field{"答复天数中位数", 18}, field{"答复天数九成分位", 18}, field{"已回访", 10},
-		field{"应回访", 10}, field{"按期办结率", 12}, field{"其中并案", 10})
+	t := b.newSheet("诉求件统计", Head{part, 26}, Head{"受理", 10}, Head{"按期办结", 10}, Head{"逾期", 10}, Head{"在办未到期", 12},
+		Head{"不予受理", 10}, Head{"退回", 10}, Head{"重办", 10},
+		Head{"满意", 10}, Head{"评价数", 10}, Head{"满意率", 12}, Head{"答复天数中位数", 18}, Head{"答复天数九成分位", 18}, Head{"已回访", 10},
+		Head{"应回访", 10}, Head{"按期办结率", 12}, Head{"其中并案", 10})
 	for _, r := range rows {
 		t.addRow(r.Label, r.Received, r.InTime, r.Late, r.Open, r.Unanswered, r.Returned, r.Reopened, r.Satisfied, r.Rated,
 			proportion{r.Satisfied, r.Rated}, r.daysCell(r.Median), r.daysCell(r.Ninetieth), r.CalledBack, r.Settled,
@@ -96,29 +96,26 @@ type MediationAgreement struct {
 // Law: 人民调解法 art. 29 lists the contents: the parties, the facts, the dispute, the terms, and how and by when they are
 // carried out. Art. 31 makes the agreement binding. Art. 33 allows the parties 30 days to ask a court to confirm it.
 func WriteMediation(w io.Writer, m MediationAgreement) error {
-	s, err := newSheet("人民调解协议书")
-	if err != nil {
-		return err
-	}
-	s.drawTitle("人民调解协议书")
-	s.drawFacts(textWidth, fact{"编号", m.Number}, fact{"调解时间", dayText(m.HeldOn)}, fact{"调解地点", m.Place},
-		fact{"参加人", joinLabels(m.Present)})
-	s.drawHeading("纠纷的主要事实、争议事项")
-	s.drawPlain(m.Facts)
-	s.drawHeading("协议内容")
-	s.drawPlain(m.Terms)
-	s.needHeight(closingHeight)
-	s.drawHeading("履行")
-	if m.DueOn != "" {
-		s.drawPlain("履行期限：" + dayText(m.DueOn) + "。")
-	}
-	s.drawPlain("本协议自各方当事人签名、盖章或者按指印，人民调解员签名并加盖人民调解委员会印章之日起生效，对当事人具有法律约束力，当事人应当按照约定履行。")
-	s.drawNote("依据《中华人民共和国人民调解法》第二十九条、第三十一条。双方当事人认为有必要的，可以自协议生效之日起三十日内共同向人民法院申请司法确认（第三十三条）。")
-	s.skipHeight(bodyLead)
-	s.needClosing(3*signatureLead + sealHeight)
-	s.drawSignatures(fact{"当事人", ""}, fact{"当事人", ""}, fact{"人民调解员", ""})
-	s.drawStampPlace(m.Committee, dayText(m.HeldOn))
-	return s.writeFile(w)
+	return writeSheet(w, "人民调解协议书", func(s *sheet) {
+		s.drawTitle("人民调解协议书")
+		s.drawFacts(fact{"编号", m.Number}, fact{"调解时间", dayText(m.HeldOn)}, fact{"调解地点", m.Place},
+			fact{"参加人", joinLabels(m.Present)})
+		s.drawHeading("纠纷的主要事实、争议事项")
+		s.drawPlain(m.Facts)
+		s.drawHeading("协议内容")
+		s.drawPlain(m.Terms)
+		s.needHeight(closingHeight)
+		s.drawHeading("履行")
+		if m.DueOn != "" {
+			s.drawPlain("履行期限：" + dayText(m.DueOn) + "。")
+		}
+		s.drawPlain("本协议自各方当事人签名、盖章或者按指印，人民调解员签名并加盖人民调解委员会印章之日起生效，对当事人具有法律约束力，当事人应当按照约定履行。")
+		s.drawNote("依据《中华人民共和国人民调解法》第二十九条、第三十一条。双方当事人认为有必要的，可以自协议生效之日起三十日内共同向人民法院申请司法确认（第三十三条）。")
+		s.skipHeight(bodyLead)
+		s.needClosing(3*signatureLead + sealHeight)
+		s.drawSignatures(fact{"当事人", ""}, fact{"当事人", ""}, fact{"人民调解员", ""})
+		s.drawStampPlace(m.Committee, dayText(m.HeldOn))
+	})
 }
 
 // CaseLine is one case's row in the exported case list, which is handed to the 12345 hotline centre or archived.
@@ -136,10 +133,10 @@ type CaseLine struct {
 // ones that the case import recognises.
 func CaseList(w io.Writer, rows []CaseLine, from model.Provenance) error {
 	b := newBook(from)
-	t := b.newSheet("诉求件", field{"工单编号", 20}, field{"诉求编号", 12}, field{"诉求类型", 10}, field{"诉求内容", 50}, field{"分类", 16},
-		field{"小区", 16}, field{"地址", 20},
-		field{"主办部门", 20}, field{"状态", 12}, field{"受理时间", 24}, field{"办结期限", 24}, field{"答复时间", 24}, field{"办理结果", 50},
-		field{"评价", 16}, field{"是否逾期", 10})
+	t := b.newSheet("诉求件", Head{"工单编号", 20}, Head{"诉求编号", 12}, Head{"诉求类型", 10}, Head{"诉求内容", 50}, Head{"分类", 16},
+		Head{"小区", 16}, Head{"地址", 20},
+		Head{"主办部门", 20}, Head{"状态", 12}, Head{"受理时间", 24}, Head{"办结期限", 24}, Head{"答复时间", 24}, Head{"办理结果", 50},
+		Head{"评价", 16}, Head{"是否逾期", 10})
 	for _, r := range rows {
 		t.addRow(r.Ticket, r.Number, r.Kind, r.Words, r.Category, r.Estate, r.Place, r.Department, r.Status, r.FiledAt,
 			r.DueAt, r.AnsweredAt, r.Answer, r.Rating, r.Overdue)

@@ -62,13 +62,10 @@ func (r *Result) doorListText() string {
 // WriteDoorList writes the list of which homes took part in a vote (参与情况表) as an A4 PDF. Each building starts a new
 // page.
 func WriteDoorList(w io.Writer, r Result) error {
-	s, err := newSheet(r.Estate + doorListName)
-	if err != nil {
-		return fmt.Errorf("write the list of doors: %w", err)
-	}
-	a := &announcement{s, &r}
-	a.drawDoorList()
-	return a.writeFile(w)
+	return writeSheet(w, r.Estate+doorListName, func(s *sheet) {
+		a := &announcement{s, &r}
+		a.drawDoorList()
+	})
 }
 
 func (a *announcement) drawDoorList() {

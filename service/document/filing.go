@@ -72,43 +72,37 @@ const (
 // WriteFiling writes an owners' committee's filing documents (备案材料) as one PDF. Each document starts a new page and has
 // its own page numbers.
 func WriteFiling(w io.Writer, f *Filing) error {
-	s, err := newSheet(f.Committee + "备案材料")
-	if err != nil {
-		return fmt.Errorf("write a committee's filing: %w", err)
-	}
-	s.beginPaper(f.Estate, filingForm)
-	s.drawFilingForm(f)
-	s.beginPaper(f.Estate, filingMeetings)
-	for i := range f.Meetings {
-		s.drawFilingMeeting(&f.Meetings[i])
-	}
-	s.endFiling(f, "以上票数取自封存时签署的表决结果；同意、不同意和各选项的比例以参与表决的人数、面积为基数。",
-		f.Estate+"业主大会", "记录人", "监票人")
-	for _, rule := range f.RuleTexts {
-		s.beginPaper("", rule.Name)
-		s.drawParagraph(rule.Text)
-	}
-	s.beginPaper(f.Estate, filingMinutes)
-	s.drawFirstMeeting(f)
-	s.beginPaper(f.Estate, filingMembers)
-	s.drawFacts(textWidth, fact{"任期", dayText(f.SetUpOn) + "至" + dayText(f.TermEndsOn)})
-	s.skipHeight(bodyLead / 2)
-	t := table{columns: []column{{"序号", 1, centred}, {"姓名", 2.4, centred}, {"职务", 2, centred},
-		{"房屋", 3.4, flushLeft}, {"任职日期", 3, centred}}, below: signedAndSealedHeight + 2*bodyLead}
-	for i, m := range f.Members {
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), m.Name, m.Office, cmp.Or(m.Home, "未登记"), dayText(m.SinceOn)})
-	}
-	s.drawTable(t)
-	s.endFiling(f, "名单截至"+dayText(f.PrintedOn)+"。候补委员按所列顺序递补。", f.Committee, "主任")
-	return s.writeFile(w)
+	return writeSheet(w, f.Committee+"备案材料", func(s *sheet) {
+		s.beginPaper(f.Estate, filingForm)
+		s.drawFilingForm(f)
+		s.beginPaper(f.Estate, filingMeetings)
+		for i := range f.Meetings {
+			s.drawFilingMeeting(&f.Meetings[i])
+		}
+		s.endFiling(f, "以上票数取自封存时签署的表决结果；同意、不同意和各选项的比例以参与表决的人数、面积为基数。",
+			f.Estate+"业主大会", "记录人", "监票人")
+		for _, rule := range f.RuleTexts {
+			s.beginPaper("", rule.Name)
+			s.drawParagraph(rule.Text)
+		}
+		s.beginPaper(f.Estate, filingMinutes)
+		s.drawFirstMeeting(f)
+		s.beginPaper(f.Estate, filingMembers)
+		s.drawFacts(fact{"任期", dayText(f.SetUpOn) + "至" + dayText(f.TermEndsOn)})
+		s.skipHeight(bodyLead / 2)
+		t := table{columns: []column{{"序号", 1, centred}, {"姓名", 2.4, centred}, {"职务", 2, centred},
+			{"房屋", 3.4, flushLeft}, {"任职日期", 3, centred}}, below: signedAndSealedHeight + 2*bodyLead}
+		for i, m := range f.Members {
+			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), m.Name, m.Office, cmp.Or(m.Home, "未登记"), dayText(m.SinceOn)})
+		}
+		s.drawTable(t)
+		s.endFiling(f, "名单截至"+dayText(f.PrintedOn)+"。候补委员按所列顺序递补。", f.Committee, "主任")
+	})
 }
 
 // beginPaper starts one of several documents in a PDF file, on a new page, and draws its title.
 func (s *sheet) beginPaper(estate, name string) {
-	if s.y > top {
-		s.newPage()
-	}
-	s.section = 0
+	s.beginPage()
 	s.beginSubdocument(estate + name)
 	s.drawTitle(estate, name)
 }
@@ -129,7 +123,7 @@ func (s *sheet) drawFilingForm(f *Filing) {
 	for _, step := range f.Steps {
 		facts = append(facts, fact{step.Name, step.Text})
 	}
-	s.drawFacts(textWidth, append(facts, fact{"备案期限", dayText(f.DueOn)})...)
+	s.drawFacts(append(facts, fact{"备案期限", dayText(f.DueOn)})...)
 	papers := []string{filingMeetings}
 	for _, rule := range f.RuleTexts {
 		papers = append(papers, rule.Name)
@@ -161,7 +155,7 @@ func (s *sheet) drawFilingMeeting(m *FilingMeeting) {
 		period += "（提前截止）"
 	}
 	s.drawHeading(m.Title)
-	s.drawFacts(textWidth, fact{"召集人", m.Convener}, fact{"发出通知", instantText(m.PublishedAt)},
+	s.drawFacts(fact{"召集人", m.Convener}, fact{"发出通知", instantText(m.PublishedAt)},
 		fact{"表决期间", period}, fact{"封存", instantText(m.SealedAt)},
 		fact{"业主总数", fmt.Sprintf("%d 人，专有部分面积 %s", m.RollHeads, formatArea(m.RollArea))})
 	for _, q := range m.Questions {
@@ -183,7 +177,7 @@ func (s *sheet) drawFirstMeeting(f *Filing) {
 	for _, office := range groupByOffice(f.FirstMembers)[:2] { // A committee always has a director and a deputy.
 		decisions = append(decisions, office.value+"为"+office.name)
 	}
-	s.drawFacts(textWidth, fact{"时间", dayText(f.SetUpOn)}, fact{"地点", f.Place})
+	s.drawFacts(fact{"时间", dayText(f.SetUpOn)}, fact{"地点", f.Place})
 	s.drawHeading("会议决定")
 	s.drawParagraph("推选" + strings.Join(decisions, "，") + "。")
 	if f.Minutes != "" {
@@ -211,23 +205,20 @@ type PreparersNotice struct {
 
 // WritePreparers writes the public notice of a preparatory group's members (筹备组成员名单公示) as a PDF.
 func WritePreparers(w io.Writer, n PreparersNotice) error {
-	s, err := newSheet(n.Estate + "业主大会筹备组成员名单公示")
-	if err != nil {
-		return fmt.Errorf("write the list of a preparatory group: %w", err)
-	}
-	s.drawTitle(n.Estate, "业主大会筹备组成员名单公示")
-	s.drawParagraph(fmt.Sprintf("%s业主大会筹备组于%s成立，由 %d 人组成，负责业主大会会议的筹备工作。现将成员名单公示如下。",
-		n.Estate, dayText(n.FormedOn), len(n.Preparers)))
-	s.skipHeight(bodyLead / 2)
-	var facts []fact
-	for _, p := range n.Preparers {
-		facts = append(facts, fact{p.Name, p.Text})
-	}
-	s.drawFacts(textWidth, facts...)
-	s.skipHeight(bodyLead / 2)
-	s.keepTogether(sealHeight + 3*bodyLead)
-	s.drawParagraph("业主对名单有异议的，请向" + n.Office + "书面提出。")
-	s.drawFacts(textWidth, fact{"联系电话", n.Telephone})
-	s.drawStampPlace(n.Office, dayText(n.FormedOn))
-	return s.writeFile(w)
+	return writeSheet(w, n.Estate+"业主大会筹备组成员名单公示", func(s *sheet) {
+		s.drawTitle(n.Estate, "业主大会筹备组成员名单公示")
+		s.drawParagraph(fmt.Sprintf("%s业主大会筹备组于%s成立，由 %d 人组成，负责业主大会会议的筹备工作。现将成员名单公示如下。",
+			n.Estate, dayText(n.FormedOn), len(n.Preparers)))
+		s.skipHeight(bodyLead / 2)
+		var facts []fact
+		for _, p := range n.Preparers {
+			facts = append(facts, fact{p.Name, p.Text})
+		}
+		s.drawFacts(facts...)
+		s.skipHeight(bodyLead / 2)
+		s.keepTogether(sealHeight + 3*bodyLead)
+		s.drawParagraph("业主对名单有异议的，请向" + n.Office + "书面提出。")
+		s.drawFacts(fact{"联系电话", n.Telephone})
+		s.drawStampPlace(n.Office, dayText(n.FormedOn))
+	})
 }

@@ -3,6 +3,7 @@ package document
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strconv"
 
 	"gongdi/model"
@@ -47,51 +48,53 @@ type PledgeList struct {
 	From        model.Provenance
 }
 
-func sumSources(of []SourceTotal) (t SourceTotal) {
-	for _, s := range of {
-		t.Pledged, t.In, t.Refunded, t.Out = t.Pledged+s.Pledged, t.In+s.In, t.Refunded+s.Refunded, t.Out+s.Out
+// withTotal returns the sources followed by a row with their total.
+func withTotal(sources []SourceTotal) []SourceTotal {
+	total := SourceTotal{Source: "合计"}
+	for _, s := range sources {
+		total.Pledged += s.Pledged
+		total.In += s.In
+		total.Refunded += s.Refunded
+		total.Out += s.Out
 	}
-	return t
+	return append(slices.Clone(sources), total)
 }
 
 // WritePledges writes the pledge list (认缴清单) as an A4 PDF.
 func WritePledges(w io.Writer, l PledgeList) error {
-	s, err := newSheet(l.Purpose + "认缴清单")
-	if err != nil {
-		return err
-	}
-	s.drawTitle(l.Purpose, "认缴清单")
-	for _, line := range l.Collections {
-		s.drawPlain(line)
-	}
-	closing := closingBlock{words: []string{pledgeNote, pledgeWords(l.Lift), provenanceText(l.From)}}
-	if len(l.Lines) == 0 {
-		s.drawPlain("暂无认缴。")
-		s.end(closing)
-		return s.writeFile(w)
-	}
-	s.drawHeading("认缴和到账")
-	s.drawTable(sourceTable(l.Sources, true))
-	s.drawHeading("各笔认缴")
-	t := table{columns: []column{{"序号", 1.1, centred}, {"出资人", 3.5, flushLeft}, {"来源", 2.3, centred},
-		{"认缴（元）", 3.1, flushRight}, {"净到账（元）", 3.1, flushRight}, {"状态", 1.9, centred}, {"说明", 3.4, flushLeft}}}
-	for i, p := range l.Lines {
-		number, who, notes := strconv.Itoa(p.Number), p.Contributor, p.Notes
-		if p.Owners != "" {
-			who += "\n" + p.Owners
+	return writeSheet(w, l.Purpose+"认缴清单", func(s *sheet) {
+		s.drawTitle(l.Purpose, "认缴清单")
+		for _, line := range l.Collections {
+			s.drawPlain(line)
 		}
-		if i > 0 && l.Lines[i-1].Number == p.Number { // another source of the same pledge
-			number, who, notes = "", "", "同上"
+		closing := closingBlock{words: []string{pledgeNote, pledgeWords(l.Lift), provenanceText(l.From)}}
+		if len(l.Lines) == 0 {
+			s.drawPlain("暂无认缴。")
+			s.end(closing)
+			return
 		}
-		row := []string{number, who, p.Source, p.Pledged.String(), p.Received.String(), p.Status, notes}
-		if p.Unpriced {
-			row[3] = unpriced
-			row[4] = ""
+		s.drawHeading("认缴和到账")
+		s.drawTable(sourceTable(l.Sources, true))
+		s.drawHeading("各笔认缴")
+		t := table{columns: []column{{"序号", 1.1, centred}, {"出资人", 3.5, flushLeft}, {"来源", 2.3, centred},
+			{"认缴（元）", 3.1, flushRight}, {"净到账（元）", 3.1, flushRight}, {"状态", 1.9, centred}, {"说明", 3.4, flushLeft}}}
+		for i, p := range l.Lines {
+			number, who, notes := strconv.Itoa(p.Number), p.Contributor, p.Notes
+			if p.Owners != "" {
+				who += "\n" + p.Owners
+			}
+			if i > 0 && l.Lines[i-1].Number == p.Number { // another source of the same pledge
+				number, who, notes = "", "", "同上"
+			}
+			row := []string{number, who, p.Source, p.Pledged.String(), p.Received.String(), p.Status, notes}
+			if p.Unpriced {
+				row[3] = unpriced
+				row[4] = ""
+			}
+			t.rows = append(t.rows, row)
 		}
-		t.rows = append(t.rows, row)
-	}
-	s.tableAndEnd(t, closing)
-	return s.writeFile(w)
+		s.tableAndEnd(t, closing)
+	})
 }
 
 const unpriced = "不折价"
@@ -101,9 +104,9 @@ const pledgeNote = "有效认缴不含已撤回、失效、退还的认缴；净
 // PledgeBook writes the pledge list (认缴清单) as .xlsx.
 func PledgeBook(w io.Writer, l PledgeList) error {
 	b := newBook(l.From)
-	t := b.newSheet("认缴清单", field{"序号", 8}, field{"出资人", 30}, field{"产权人", 16}, field{"资金来源", 14}, field{"认缴（元）", 16},
-		field{"净到账（元）", 16}, field{"计入有效认缴", 14},
-		field{"状态", 12}, field{"认缴日期", 16}, field{"说明", 30})
+	t := b.newSheet("认缴清单", Head{"序号", 8}, Head{"出资人", 30}, Head{"产权人", 16}, Head{"资金来源", 14}, Head{"认缴（元）", 16},
+		Head{"净到账（元）", 16}, Head{"计入有效认缴", 14},
+		Head{"状态", 12}, Head{"认缴日期", 16}, Head{"说明", 30})
 	var pledged, received quantity.Fen
 	for _, p := range l.Lines {
 		row := []any{int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Received),
@@ -145,9 +148,7 @@ func yesNo(yes bool) string {
 func sourceTable(of []SourceTotal, pledged bool) table {
 	t := table{columns: []column{{"资金来源", 3, centred}, {"有效认缴（元）", 3, flushRight}, {"收入（元）", 3, flushRight},
 		{"退还（元）", 3, flushRight}, {"支出（元）", 3, flushRight}, {"结余（元）", 3, flushRight}}}
-	sum := sumSources(of)
-	sum.Source = "合计"
-	for _, s := range append(of[:len(of):len(of)], sum) {
+	for _, s := range withTotal(of) {
 		t.rows = append(t.rows, []string{s.Source, s.Pledged.String(), s.In.String(), s.Refunded.String(), s.Out.String(),
 			s.balanceLeft().String()})
 	}
@@ -161,14 +162,12 @@ func sourceTable(of []SourceTotal, pledged bool) table {
 }
 
 func bySource(b *book, of []SourceTotal, pledged bool) {
-	fields := []field{{"资金来源", 16}, {"收入（元）", 18}, {"退还（元）", 18}, {"支出（元）", 18}, {"结余（元）", 18}}
+	fields := []Head{{"资金来源", 16}, {"收入（元）", 18}, {"退还（元）", 18}, {"支出（元）", 18}, {"结余（元）", 18}}
 	if pledged {
-		fields = append(fields, field{"有效认缴（元）", 18})
+		fields = append(fields, Head{"有效认缴（元）", 18})
 	}
 	t := b.newSheet("分来源合计", fields...)
-	sum := sumSources(of)
-	sum.Source = "合计"
-	for _, s := range append(of[:len(of):len(of)], sum) {
+	for _, s := range withTotal(of) {
 		row := []any{s.Source, yuan(s.In), yuan(s.Refunded), yuan(s.Out), yuan(s.balanceLeft())}
 		if pledged {
 			row = append(row, yuan(s.Pledged))
@@ -180,7 +179,7 @@ func bySource(b *book, of []SourceTotal, pledged bool) {
 
 // writeAboutSheet adds a worksheet (说明) with the workbook's title, the time of its data, its author and the notes.
 func writeAboutSheet(b *book, name string, from model.Provenance, notes ...string) {
-	t := b.newSheet("说明", field{"项目", 16}, field{"内容", 80})
+	t := b.newSheet("说明", Head{"项目", 16}, Head{"内容", 80})
 	t.addRow("名称", name)
 	t.writeFacts(from)
 	for _, n := range notes {
@@ -216,36 +215,33 @@ type LedgerList struct {
 
 // WriteLedger writes a ledger of income and expenses (收支台账) as an A4 PDF.
 func WriteLedger(w io.Writer, l LedgerList) error {
-	s, err := newSheet(l.Purpose + "收支台账")
-	if err != nil {
-		return err
-	}
-	s.drawTitle(l.Purpose, "收支台账")
-	for _, line := range l.Collections {
-		s.drawPlain(line)
-	}
-	closing := closingBlock{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", provenanceText(l.From)},
-		offices: []string{"制表", "复核"}}
-	if len(l.Entries) == 0 {
-		s.drawPlain("暂无收支。")
-		s.end(closing)
-		return s.writeFile(w)
-	}
-	s.drawHeading("分来源合计")
-	s.drawTable(sourceTable(l.Sources, false))
-	s.drawHeading("收支明细")
-	t := table{columns: []column{{"序号", 1.2, centred}, {"日期", 2.2, centred}, {"摘要、凭证号", 6.8, flushLeft},
-		{"收入（元）", 3.3, flushRight}, {"支出、退还（元）", 3.3, flushRight}, {"结余（元）", 3.3, flushRight}}}
-	var sum SourceTotal
-	for i, e := range l.Entries {
-		sum.addEntry(&e)
-		t.rows = append(t.rows, []string{strconv.Itoa(i + 1), dayInCell(e.On), e.describeEntry(l.Several),
-			amountOrBlank(e.In), amountOrBlank(e.Refunded + e.Out), sum.balanceLeft().String()})
-	}
-	t.rows = append(t.rows, []string{"", "", "合计", sum.In.String(), (sum.Refunded + sum.Out).String(),
-		sum.balanceLeft().String()})
-	s.tableAndEnd(t, closing)
-	return s.writeFile(w)
+	return writeSheet(w, l.Purpose+"收支台账", func(s *sheet) {
+		s.drawTitle(l.Purpose, "收支台账")
+		for _, line := range l.Collections {
+			s.drawPlain(line)
+		}
+		closing := closingBlock{words: []string{"按入账先后排列；冲销以负数另记一笔，抵销原凭证；原凭证注明“已冲销”，不抹去。", provenanceText(l.From)},
+			offices: []string{"制表", "复核"}}
+		if len(l.Entries) == 0 {
+			s.drawPlain("暂无收支。")
+			s.end(closing)
+			return
+		}
+		s.drawHeading("分来源合计")
+		s.drawTable(sourceTable(l.Sources, false))
+		s.drawHeading("收支明细")
+		t := table{columns: []column{{"序号", 1.2, centred}, {"日期", 2.2, centred}, {"摘要、凭证号", 6.8, flushLeft},
+			{"收入（元）", 3.3, flushRight}, {"支出、退还（元）", 3.3, flushRight}, {"结余（元）", 3.3, flushRight}}}
+		var sum SourceTotal
+		for i, e := range l.Entries {
+			sum.addEntry(&e)
+			t.rows = append(t.rows, []string{strconv.Itoa(i + 1), dayInCell(e.On), e.describeEntry(l.Several),
+				amountOrBlank(e.In), amountOrBlank(e.Refunded + e.Out), sum.balanceLeft().String()})
+		}
+		t.rows = append(t.rows, []string{"", "", "合计", sum.In.String(), (sum.Refunded + sum.Out).String(),
+			sum.balanceLeft().String()})
+		s.tableAndEnd(t, closing)
+	})
 }
 
 func amountOrBlank(f quantity.Fen) string {
@@ -277,10 +273,10 @@ func (e *LedgerEntry) describeEntry(several bool) string {
 // LedgerBook writes a ledger of income and expenses (收支台账) as .xlsx.
 func LedgerBook(w io.Writer, l LedgerList) error {
 	b := newBook(l.From)
-	t := b.newSheet("收支台账", field{"序号", 6}, field{"日期", 16}, field{"项目", 30}, field{"类别", 8}, field{"资金来源", 14},
-		field{"出资人或收款人", 30}, field{"摘要", 30}, field{"凭证号", 20},
-		field{"收入（元）", 16}, field{"退还（元）", 16}, field{"支出（元）", 16}, field{"结余（元）", 16}, field{"依据", 20}, field{"备注", 12},
-		field{"经办", 12}, field{"复核", 12})
+	t := b.newSheet("收支台账", Head{"序号", 6}, Head{"日期", 16}, Head{"项目", 30}, Head{"类别", 8}, Head{"资金来源", 14},
+		Head{"出资人或收款人", 30}, Head{"摘要", 30}, Head{"凭证号", 20},
+		Head{"收入（元）", 16}, Head{"退还（元）", 16}, Head{"支出（元）", 16}, Head{"结余（元）", 16}, Head{"依据", 20}, Head{"备注", 12},
+		Head{"经办", 12}, Head{"复核", 12})
 	var sum SourceTotal
 	for i, e := range l.Entries {
 		sum.addEntry(&e)
@@ -365,7 +361,7 @@ func drawCertificate(s surface, c *Certificate) {
 	if len(c.Owners) == 0 {
 		payer = "本户（交款人未登记）"
 	}
-	s.drawFacts(textWidth, fact{"编号", c.Number}, fact{"出资人", payer}, fact{"房屋", c.Home},
+	s.drawFacts(fact{"编号", c.Number}, fact{"出资人", payer}, fact{"房屋", c.Home},
 		fact{"项目", c.Purpose}, fact{"方案", c.Scheme}, fact{"本户分摊额", share})
 	s.skipHeight(6)
 	sum, fund := CertifiedPart{}, false

@@ -32,10 +32,10 @@ func WriteGrids(w io.Writer, from model.Provenance, grids ...Grid) error {
 }
 
 func (b *book) addGrid(g Grid) {
-	var fields []field
+	var fields []Head
 	var groups []string
 	for _, h := range g.Heads {
-		fields = append(fields, field{h.Name, h.Width})
+		fields = append(fields, Head{h.Name, h.Width})
 		if h.Group != "" {
 			groups = append(groups, h.Group)
 		}

@@ -37,23 +37,19 @@ type CaseAssignmentReport struct {
 // WriteCaseAssignment writes a case assignment form (交办单) as an A4 PDF. Each recipient gets the case, its photos and a
 // reply slip.
 func WriteCaseAssignment(w io.Writer, h CaseAssignment) error {
-	s, err := newSheet("诉求交办单 " + h.Number)
-	if err != nil {
-		return err
-	}
-	for _, recipient := range h.Recipients {
-		s.beginPage()
-		s.section = 0
-		s.beginSubdocument("诉求交办单 " + h.Number + " " + recipient)
-		s.drawHandover(h, recipient)
-		s.noteMissing()
-		s.drawPhotos("现场照片", h.Photos)
-		for _, merged := range h.Merged {
-			s.drawPhotos("诉求 "+merged.Number+" 的照片", merged.Photos)
+	return writeSheet(w, "诉求交办单 "+h.Number, func(s *sheet) {
+		for _, recipient := range h.Recipients {
+			s.beginPage()
+			s.beginSubdocument("诉求交办单 " + h.Number + " " + recipient)
+			s.drawHandover(h, recipient)
+			s.noteMissing()
+			s.drawPhotos("现场照片", h.Photos)
+			for _, merged := range h.Merged {
+				s.drawPhotos("诉求 "+merged.Number+" 的照片", merged.Photos)
+			}
+			s.drawReplySlip(h, recipient)
 		}
-		s.drawReplySlip(h, recipient)
-	}
-	return s.writeFile(w)
+	})
 }
 
 func (s *sheet) drawHandover(h CaseAssignment, recipient string) {
@@ -62,14 +58,14 @@ func (s *sheet) drawHandover(h CaseAssignment, recipient string) {
 		part = recipient + "（协办；" + h.Lead + "主办）"
 	}
 	s.drawTitle("诉求交办单")
-	s.drawFacts(textWidth, fact{"编号", h.Number}, fact{"承办单位", part}, fact{"分类", h.Category},
+	s.drawFacts(fact{"编号", h.Number}, fact{"承办单位", part}, fact{"分类", h.Category},
 		fact{"险情", h.Danger}, fact{"地点", h.Place}, fact{"反映时间", h.Filed}, fact{"诉求人", h.Contact})
 	s.drawVerdict("办结期限：" + h.Due)
 	s.drawHeading("诉求内容")
 	s.drawReportedWords(h.CaseAssignmentReport)
 	for _, merged := range h.Merged {
 		s.drawHeading("并入的诉求 " + merged.Number)
-		s.drawFacts(textWidth, fact{"地点", merged.Place}, fact{"反映时间", merged.Filed}, fact{"诉求人", merged.Contact})
+		s.drawFacts(fact{"地点", merged.Place}, fact{"反映时间", merged.Filed}, fact{"诉求人", merged.Contact})
 		s.drawReportedWords(merged)
 	}
 	s.drawHeading("交办意见")
@@ -136,7 +132,7 @@ func (s *sheet) drawReplySlip(h CaseAssignment, recipient string) {
 	const room = 260.0
 	s.beginPage()
 	s.drawTitle("办理回执")
-	s.drawFacts(textWidth, fact{"编号", h.Number}, fact{"承办单位", recipient}, fact{"办结期限", h.Due},
+	s.drawFacts(fact{"编号", h.Number}, fact{"承办单位", recipient}, fact{"办结期限", h.Due},
 		fact{"交回", h.Issuer})
 	if recipient == h.Lead {
 		s.drawPlain("办理情况和答复（将告知诉求人和遇到同一问题的邻居，请勿写居民姓名）：")

@@ -77,6 +77,6 @@ func (r *Result) incidentFacts() (facts []fact) {
 func (a *announcement) drawIncidents() {
 	if facts := a.r.incidentFacts(); len(facts) > 0 {
 		a.drawHeading("特别说明")
-		a.drawFacts(textWidth, facts...)
+		a.drawFacts(facts...)
 	}
 }

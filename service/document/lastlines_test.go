@@ -40,7 +40,7 @@ func TestNoKindOfSignatureBlockBeginsAPage(t *testing.T) {
 			}
 			s.drawParagraph(strings.TrimSpace(strings.Repeat("一行。\n", lines)))
 			s.drawParagraph("末段。")
-			s.drawFacts(textWidth, fact{"电话", "12345"})
+			s.drawFacts(fact{"电话", "12345"})
 			end(s)
 			var file bytes.Buffer
 			if err := s.writeFile(&file); err != nil {

@@ -64,20 +64,17 @@ const lapseWords = "认缴是意向，签署本版协议后生效；表决未通
 // Law: its content follows 济南市既有住宅增设电梯规定 arts 10, 15–18. It binds only those who sign; Civil Code art. 283 obliges
 // nobody to pay for a lift.
 func WriteLiftAgreement(w io.Writer, p LiftPaper) error {
-	s, err := p.newPage(agreementName)
-	if err != nil {
-		return err
-	}
-	p.drawAgreedSums(s)
-	p.drawTerms(s)
-	return s.writeFile(w)
+	return p.writePaper(w, agreementName, func(s *sheet) {
+		p.drawAgreedSums(s)
+		p.drawTerms(s)
+	})
 }
 
 const agreementName = "加装电梯费用分摊协议"
 
 func (p LiftPaper) drawAgreedSums(s surface) {
 	s.drawHeading("方案和概算")
-	s.drawFacts(textWidth, p.variantFacts()...)
+	s.drawFacts(p.variantFacts()...)
 	s.drawTable(p.costTable())
 	s.drawHeading("分摊办法和各户出资")
 	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。" + p.FloorParts + "各户出资如下：")
@@ -111,7 +108,8 @@ func (p LiftPaper) drawTerms(s surface) {
 // fingerprint returns the printed line with the digest that identifies this version of the plan.
 func (p LiftPaper) fingerprint() string { return "本版指纹：" + p.Digest }
 
-// variantFacts returns the labelled values that identify the lift plan and describe the works.
+// variantFacts returns the labelled values that identify the lift plan and describe the works. Some may be
+// empty, which drawFacts skips.
 func (p LiftPaper) variantFacts() []fact {
 	title := fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version, dayText(quantity.DateOf(p.WrittenAt)))
 	out := []fact{{"单元", p.Unit}, {"方案", title}}
@@ -119,21 +117,14 @@ func (p LiftPaper) variantFacts() []fact {
 		out = append(out, fact{"名称更正", fmt.Sprintf("签署文本中为“%s”，%s更正", p.SignedTitle, dayText(p.CorrectedOn))})
 	}
 	w := p.Works
-	for _, f := range []fact{{"安装位置", w.Place}, {"规格尺寸", w.Size}, {"图纸", w.Drawings}, {"电梯供应单位", w.Supplier}} {
-		if f.value != "" {
-			out = append(out, f)
-		}
-	}
-	return out
+	return append(out, fact{"安装位置", w.Place}, fact{"规格尺寸", w.Size}, fact{"图纸", w.Drawings},
+		fact{"电梯供应单位", w.Supplier})
 }
 
 // costTable returns the table that derives the amount to be shared from the cost items.
 func (p LiftPaper) costTable() table {
 	t := table{columns: []column{{"项目", 5, flushLeft}, {"金额（元）", 3, flushRight}}}
-	for _, item := range p.Items {
-		t.rows = append(t.rows, []string{item.Name, item.Fen.String()})
-	}
-	for _, item := range p.sums() {
+	for _, item := range slices.Concat(p.Items, p.sums()) {
 		t.rows = append(t.rows, []string{item.Name, item.Fen.String()})
 	}
 	return t
@@ -148,13 +139,12 @@ func (p LiftPaper) sums() []LiftItem {
 	}, func(i LiftItem) bool { return i.Fen == 0 })
 }
 
-func (p LiftPaper) newPage(name string) (*sheet, error) {
-	s, err := newSheet(p.Unit + name)
-	if err != nil {
-		return nil, fmt.Errorf("write a lift's paper: %w", err)
-	}
-	p.drawHead(s, name)
-	return s, nil
+// writePaper writes a PDF that begins with the head of the lift's paper and continues with what draw adds.
+func (p LiftPaper) writePaper(w io.Writer, name string, draw func(s *sheet)) error {
+	return writeSheet(w, p.Unit+name, func(s *sheet) {
+		p.drawHead(s, name)
+		draw(s)
+	})
 }
 
 func (p LiftPaper) drawHead(s surface, name string) {
@@ -211,30 +201,28 @@ func floorText(floor *int) string {
 
 // LiftShares writes the table of each home's cost share under one version of a lift plan (分摊表), as an A4 PDF.
 func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
-	s, err := p.newPage("加装电梯费用分摊表")
-	if err != nil {
-		return err
-	}
-	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version,
-		dayText(quantity.DateOf(p.WrittenAt)))}, fact{"分摊办法", p.Sharing})
-	s.drawHeading("概算")
-	s.drawTable(p.costTable())
-	s.drawHeading("各户出资")
-	if p.FloorParts != "" {
-		s.drawParagraph(p.FloorParts)
-	}
-	s.tableAndEnd(p.shareTable(), closingBlock{
-		words:   []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。", lapseWords, p.fingerprint(), provenanceText(from)},
-		offices: []string{"制表", "复核"},
+	return p.writePaper(w, "加装电梯费用分摊表", func(s *sheet) {
+		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版，%s编制）", p.Title, p.Version,
+			dayText(quantity.DateOf(p.WrittenAt)))}, fact{"分摊办法", p.Sharing})
+		s.drawHeading("概算")
+		s.drawTable(p.costTable())
+		s.drawHeading("各户出资")
+		if p.FloorParts != "" {
+			s.drawParagraph(p.FloorParts)
+		}
+		s.tableAndEnd(p.shareTable(), closingBlock{
+			words: []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。",
+				lapseWords, p.fingerprint(), provenanceText(from)},
+			offices: []string{"制表", "复核"},
+		})
 	})
-	return s.writeFile(w)
 }
 
 // LiftSharesBook writes the table of each home's cost share under one version of a lift plan, as .xlsx.
 func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	b := newBook(from)
-	t := b.newSheet("费用分摊表", field{"房屋", 24}, field{"楼层", 8}, field{"面积（㎡）", 12}, field{"参加", 8}, field{"权重", 14},
-		field{"出资（元）", 16}, field{"年运行费（元）", 16}, field{"补偿（元）", 16}, field{"签署协议", 16})
+	t := b.newSheet("费用分摊表", Head{"房屋", 24}, Head{"楼层", 8}, Head{"面积（㎡）", 12}, Head{"参加", 8}, Head{"权重", 14},
+		Head{"出资（元）", 16}, Head{"年运行费（元）", 16}, Head{"补偿（元）", 16}, Head{"签署协议", 16})
 	sum := LiftHome{}
 	for _, h := range p.Homes {
 		area := any("—")
@@ -251,11 +239,8 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	}
 	t.addRow("合计", "", "", "", "", yuan(sum.Fen), p.yearlyCell(sum.Yearly), yuan(sum.Compensation), "")
 	t.finishSheet()
-	t = b.newSheet("概算", field{"项目", 50}, field{"金额（元）", 18})
-	for _, item := range p.Items {
-		t.addRow(item.Name, yuan(item.Fen))
-	}
-	for _, item := range p.sums() {
+	t = b.newSheet("概算", Head{"项目", 50}, Head{"金额（元）", 18})
+	for _, item := range slices.Concat(p.Items, p.sums()) {
 		t.addRow(item.Name, yuan(item.Fen))
 	}
 	t.finishSheet()
@@ -266,76 +251,70 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 
 // LiftCompensation writes the list of homes that are compensated for a lift, with the amounts (补偿清单), as a PDF.
 func LiftCompensation(w io.Writer, p LiftPaper) error {
-	s, err := p.newPage("加装电梯补偿协议（补偿清单）")
-	if err != nil {
-		return err
-	}
-	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
-		fact{"补偿总额", p.Compensation.String() + " 元"})
-	s.skipHeight(6)
-	t := table{columns: []column{{"房屋", 4, flushLeft}, {"楼层", 1, centred}, {"补偿（元）", 3, flushRight}, {"产权人签收", 4, centred},
-		{"日期", 2, centred}}}
-	named := quantity.Fen(0)
-	for _, h := range p.Homes {
-		if h.Compensation > 0 {
-			t.rows = append(t.rows, []string{h.Label, floorText(h.Floor), h.Compensation.String(), "\n", ""})
-			named += h.Compensation
+	return p.writePaper(w, "加装电梯补偿协议（补偿清单）", func(s *sheet) {
+		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+			fact{"补偿总额", p.Compensation.String() + " 元"})
+		s.skipHeight(6)
+		t := table{columns: []column{{"房屋", 4, flushLeft}, {"楼层", 1, centred}, {"补偿（元）", 3, flushRight},
+			{"产权人签收", 4, centred}, {"日期", 2, centred}}}
+		named := quantity.Fen(0)
+		for _, h := range p.Homes {
+			if h.Compensation > 0 {
+				t.rows = append(t.rows, []string{h.Label, floorText(h.Floor), h.Compensation.String(), "\n", ""})
+				named += h.Compensation
+			}
 		}
-	}
-	switch {
-	case len(t.rows) > 0:
-		t.rows = append(t.rows, []string{"合计", "", named.String(), "", ""})
-		s.drawTable(t)
-	case p.Compensation > 0:
-		s.drawPlain("补偿总额尚未分到各户。")
-	default:
-		s.drawPlain("本方案没有补偿。")
-		return s.writeFile(w)
-	}
-	s.drawParagraph("补偿由各方协商确定，从所筹款项中支付，在施工前付清；领取补偿不影响以后按自始参加计算出资、加入使用。")
-	s.drawParagraph(lapseWords)
-	s.end(closingBlock{offices: []string{"经办人", "见证（居民委员会）"}})
-	return s.writeFile(w)
+		switch {
+		case len(t.rows) > 0:
+			t.rows = append(t.rows, []string{"合计", "", named.String(), "", ""})
+			s.drawTable(t)
+		case p.Compensation > 0:
+			s.drawPlain("补偿总额尚未分到各户。")
+		default:
+			s.drawPlain("本方案没有补偿。")
+			return
+		}
+		s.drawParagraph("补偿由各方协商确定，从所筹款项中支付，在施工前付清；领取补偿不影响以后按自始参加计算出资、加入使用。")
+		s.drawParagraph(lapseWords)
+		s.end(closingBlock{offices: []string{"经办人", "见证（居民委员会）"}})
+	})
 }
 
 // LiftSignatures writes the signature sheet of a lift's cost-sharing agreement (签字表) as a PDF. Homes that have already
 // signed, on the phone or on paper, are marked as signed.
 func LiftSignatures(w io.Writer, p LiftPaper) error {
-	s, err := p.newPage("加装电梯费用分摊协议签字表")
-	if err != nil {
-		return err
-	}
-	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
-		fact{"分摊总额", p.ToShare.String() + " 元"})
-	read := fmt.Sprintf("本户已阅读第 %d 版《加装电梯费用分摊协议》", p.Version)
-	if len(p.Clauses) > 0 {
-		read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
-	}
-	if p.hasOverrunClause() {
-		read += "，知悉其中关于超支和补贴不足的约定"
-	}
-	s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
-	t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
-		{"日期", 2.6, centred}}}
-	for _, h := range p.Homes {
-		sign, on := "\n", ""
-		switch {
-		case h.SignedVersion > 0:
-			sign, on = fmt.Sprintf("已签署第 %d 版，继续有效", h.SignedVersion), dayText(h.SignedOn)
-		case h.SignedOn != "" && h.OnPhone:
-			sign, on = "已在手机上签署", dayText(h.SignedOn)
-		case h.SignedOn != "":
-			sign, on = "已书面签署", dayText(h.SignedOn)
-		case h.Organisation:
-			sign = "（单位产权，须盖章）\n"
-		case !h.Joins:
-			sign = "（不参加）"
-		case h.Fen == 0:
-			sign = "（不出资）\n"
+	return p.writePaper(w, "加装电梯费用分摊协议签字表", func(s *sheet) {
+		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+			fact{"分摊总额", p.ToShare.String() + " 元"})
+		read := fmt.Sprintf("本户已阅读第 %d 版《加装电梯费用分摊协议》", p.Version)
+		if len(p.Clauses) > 0 {
+			read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
 		}
-		t.rows = append(t.rows, []string{h.Label, h.Fen.String(), sign, on})
-	}
-	t.rows = append(t.rows, []string{"合计", p.ToShare.String(), "", ""})
-	s.tableAndEnd(t, closingBlock{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
-	return s.writeFile(w)
+		if p.hasOverrunClause() {
+			read += "，知悉其中关于超支和补贴不足的约定"
+		}
+		s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
+		t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
+			{"日期", 2.6, centred}}}
+		for _, h := range p.Homes {
+			sign, on := "\n", ""
+			switch {
+			case h.SignedVersion > 0:
+				sign, on = fmt.Sprintf("已签署第 %d 版，继续有效", h.SignedVersion), dayText(h.SignedOn)
+			case h.SignedOn != "" && h.OnPhone:
+				sign, on = "已在手机上签署", dayText(h.SignedOn)
+			case h.SignedOn != "":
+				sign, on = "已书面签署", dayText(h.SignedOn)
+			case h.Organisation:
+				sign = "（单位产权，须盖章）\n"
+			case !h.Joins:
+				sign = "（不参加）"
+			case h.Fen == 0:
+				sign = "（不出资）\n"
+			}
+			t.rows = append(t.rows, []string{h.Label, h.Fen.String(), sign, on})
+		}
+		t.rows = append(t.rows, []string{"合计", p.ToShare.String(), "", ""})
+		s.tableAndEnd(t, closingBlock{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
+	})
 }

@@ -34,11 +34,7 @@ func Yuan(f quantity.Fen) any {
 func WriteList(w io.Writer, name string, from model.Provenance, heads []Head,
 	rows func(add func(cells ...any)) error) error {
 	b := newBook(from)
-	fields := make([]field, 0, len(heads))
-	for _, h := range heads {
-		fields = append(fields, field{h.Name, h.Width})
-	}
-	t := b.newSheet(name, fields...)
+	t := b.newSheet(name, heads...)
 	b.keepError(rows(t.addRow))
 	t.finishSheet()
 	return b.writeFile(w)

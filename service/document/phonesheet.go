@@ -26,20 +26,17 @@ type PhoneLine struct{ Door, Name, ListedEnd, Instead string }
 // WritePhoneSheet writes the form for collecting owners' mobile numbers as an A4 PDF. Each stairwell starts a new page.
 func WritePhoneSheet(w io.Writer, p PhoneSheet) error {
 	const title = "上门登记电话"
-	s, err := newSheet(p.Estate + title)
-	if err != nil {
-		return err
-	}
-	for _, stairwell := range p.Stairwells {
-		s.beginPage()
-		s.beginSubdocument(p.Estate + stairwell.Label + title)
-		s.drawTitle(p.Estate+stairwell.Label, title)
-		s.drawPlain("请房主本人报手机号，看一下身份证。要房主自己微信绑定的那个号码。")
-		s.drawNote("仅供工作人员使用，不要给其他住户看。用后交回，不得拍照外传。")
-		s.drawProvenance(p.From)
-		s.drawTable(stairwell.toTable())
-	}
-	return s.writeFile(w)
+	return writeSheet(w, p.Estate+title, func(s *sheet) {
+		for _, stairwell := range p.Stairwells {
+			s.beginPage()
+			s.beginSubdocument(p.Estate + stairwell.Label + title)
+			s.drawTitle(p.Estate+stairwell.Label, title)
+			s.drawPlain("请房主本人报手机号，看一下身份证。要房主自己微信绑定的那个号码。")
+			s.drawNote("仅供工作人员使用，不要给其他住户看。用后交回，不得拍照外传。")
+			s.drawProvenance(p.From)
+			s.drawTable(stairwell.toTable())
+		}
+	})
 }
 
 func (p PhoneStairwell) toTable() table {

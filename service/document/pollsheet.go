@@ -317,8 +317,13 @@ func (p *pollSheet) drawFoot(text string) {
 }
 
 func (p *pollSheet) drawSmall(size float64, text string) {
-	for _, l := range p.newMeasure(size, pollWidth, 0).wrapText(p.printableText(text)) {
-		p.drawLine(pollLeft, p.y, size*leadOfSize, l.text, textStyle{size: size})
-		p.y += size * leadOfSize
+	p.drawLeft(pollWidth, textStyle{size: size}, text)
+}
+
+// drawLeft draws left-aligned text at the left margin, wrapped to the given width.
+func (p *pollSheet) drawLeft(width float64, k textStyle, text string) {
+	for _, l := range p.newMeasure(k.size, width, 0).wrapText(p.printableText(text)) {
+		p.drawLine(pollLeft, p.y, k.size*leadOfSize, l.text, k)
+		p.y += k.size * leadOfSize
 	}
 }

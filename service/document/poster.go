@@ -1,7 +1,6 @@
 package document
 
 import (
-	"fmt"
 	"io"
 	"strings"
 )
@@ -44,20 +43,17 @@ func WritePoster(out io.Writer, p PosterText) error {
 // DoorCard writes an A4 card with a large QR code, for a door or a notice board. If code is empty, only the text is
 // printed.
 func DoorCard(w io.Writer, label string, words []string, code []byte) error {
-	s, err := newSheet(label)
-	if err != nil {
-		return fmt.Errorf("make a door card: %w", err)
-	}
-	s.drawTitle(label)
-	s.skipHeight(bodyLead)
-	if len(code) == 0 { // No QR code: print the text larger.
-		s.drawCentredLines(22, bodyLead*2.4, words...)
-		return s.writeFile(w)
-	}
-	s.largeCode(code, 300)
-	s.skipHeight(bodyLead)
-	s.drawCentredLines(posterSize, bodyLead*1.5, words...)
-	return s.writeFile(w)
+	return writeSheet(w, label, func(s *sheet) {
+		s.drawTitle(label)
+		s.skipHeight(bodyLead)
+		if len(code) == 0 { // No QR code: print the text larger.
+			s.drawCentredLines(22, bodyLead*2.4, words...)
+			return
+		}
+		s.largeCode(code, 300)
+		s.skipHeight(bodyLead)
+		s.drawCentredLines(posterSize, bodyLead*1.5, words...)
+	})
 }
 
 // drawCentredLines draws the texts one below the other, each centred horizontally.

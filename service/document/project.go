@@ -108,54 +108,48 @@ func (c *moneyColumn) totalText() string {
 // Law: 金府办〔2021〕140号 三(四): 「验收合格后，向县人民政府办公室上报验收情况」.
 func AcceptanceReport(w io.Writer, p ProjectPaper) error {
 	about, what := "关于"+p.Name, "验收情况的报告"
-	s, err := newSheet(about + what)
-	if err != nil {
-		return fmt.Errorf("write an acceptance report: %w", err)
-	}
-	s.drawTitle(about, what)
-	s.drawPlain(p.County + "人民政府办公室：")
-	s.drawParagraph("按照" + p.Policy + "要求，" + p.Name + "已经完成建设并组织了工程验收，现将验收情况报告如下。")
-	p.drawOverview(s)
-	s.drawHeading("改造内容完成情况")
-	p.drawFinishedWorks(s)
-	s.drawHeading("资金")
-	p.drawMoney(s)
-	s.drawHeading("验收结论")
-	s.drawVerdict(map[bool]string{true: "验收合格", false: "未通过验收，整改后复验"}[p.Qualified])
-	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion},
-		fact{"居民参与", cmp.Or(p.Review, "未登记")})
-	then := "整改完成后另行组织验收，并再次报告。"
-	if p.Qualified {
-		p.drawWarranty(s)
-		then = "验收合格的小区交付" + p.Office + "接管，建立长效管理机制。"
-	}
-	p.drawCountyWords(s)
-	s.needHeight(3*bodyLead + s.sealedHeight(provenanceText(p.From)))
-	s.drawParagraph(then)
-	s.endingSealed(provenanceText(p.From), p.Issuer, dayText(p.WrittenOn))
-	return s.writeFile(w)
+	return writeSheet(w, about+what, func(s *sheet) {
+		s.drawTitle(about, what)
+		s.drawPlain(p.County + "人民政府办公室：")
+		s.drawParagraph("按照" + p.Policy + "要求，" + p.Name + "已经完成建设并组织了工程验收，现将验收情况报告如下。")
+		p.drawOverview(s)
+		s.drawHeading("改造内容完成情况")
+		p.drawFinishedWorks(s)
+		s.drawHeading("资金")
+		p.drawMoney(s)
+		s.drawHeading("验收结论")
+		s.drawVerdict(map[bool]string{true: "验收合格", false: "未通过验收，整改后复验"}[p.Qualified])
+		s.drawFacts(fact{"验收日期", dayText(p.Accepted)}, fact{"验收意见", p.Opinion},
+			fact{"居民参与", cmp.Or(p.Review, "未登记")})
+		then := "整改完成后另行组织验收，并再次报告。"
+		if p.Qualified {
+			p.drawWarranty(s)
+			then = "验收合格的小区交付" + p.Office + "接管，建立长效管理机制。"
+		}
+		p.drawCountyWords(s)
+		s.needHeight(3*bodyLead + s.sealedHeight(provenanceText(p.From)))
+		s.drawParagraph(then)
+		s.endingSealed(provenanceText(p.From), p.Issuer, dayText(p.WrittenOn))
+	})
 }
 
 // WriteReviewSheet writes the form on which residents' representatives sign their opinion of the finished works
 // (居民代表验收意见表), as an A4 PDF. It is not part of the acceptance report that goes to the county.
 func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion string) error {
 	const title = "居民代表验收意见表"
-	s, err := newSheet(p.Name + title)
-	if err != nil {
-		return fmt.Errorf("write the representatives' sheet: %w", err)
-	}
-	s.drawTitle(p.Name, title)
-	s.drawFacts(textWidth, fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community},
-		fact{"居民参与", p.Review}, fact{"具体意见", opinion})
-	s.drawNote("本表有居民姓名，由街道和社区留存，不随验收报告上报，不张贴。")
-	s.drawNote(provenanceText(p.From))
-	var signatories []fact
-	for _, name := range names {
-		signatories = append(signatories, fact{"居民代表", name})
-	}
-	s.skipHeight(bodyLead / 2)
-	s.drawSignatures(signatories...)
-	return s.writeFile(w)
+	return writeSheet(w, p.Name+title, func(s *sheet) {
+		s.drawTitle(p.Name, title)
+		s.drawFacts(fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community},
+			fact{"居民参与", p.Review}, fact{"具体意见", opinion})
+		s.drawNote("本表有居民姓名，由街道和社区留存，不随验收报告上报，不张贴。")
+		s.drawNote(provenanceText(p.From))
+		var signatories []fact
+		for _, name := range names {
+			signatories = append(signatories, fact{"居民代表", name})
+		}
+		s.skipHeight(bodyLead / 2)
+		s.drawSignatures(signatories...)
+	})
 }
 
 // HandoverRecord writes the record of the street office taking over a finished project (移交接管记录), as an A4 PDF for
@@ -163,39 +157,36 @@ func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion strin
 //
 // Law: 金府办〔2021〕140号 三(四): 「验收完成的小区应及时交付鼓场街道办事处接管，以便建立长效管理机制」.
 func HandoverRecord(w io.Writer, p ProjectPaper) error {
-	s, err := newSheet(p.Name + "移交接管记录")
-	if err != nil {
-		return fmt.Errorf("write a handover record: %w", err)
-	}
-	s.drawTitle(p.Name, "移交接管记录")
-	p.drawOverview(s)
-	s.drawHeading("移交内容")
-	p.drawFinishedWorks(s)
-	s.drawHeading("移交资料")
-	if len(p.Papers) == 0 {
-		s.drawPlain("没有登记的资料。")
-	}
-	for i, title := range p.Papers {
-		s.drawPlain(fmt.Sprintf("%d. %s", i+1, title))
-	}
-	s.drawHeading("验收和保修")
-	s.drawFacts(textWidth, fact{"验收日期", dayText(p.Accepted)}, fact{"验收结论",
-		map[bool]string{true: "合格", false: "整改后复验"}[p.Qualified]})
-	p.drawWarranty(s)
-	s.drawParagraph("保修期内出现质量问题的，由施工单位负责维修，" + cmp.Or(p.Party, "代建单位") + "负责督促。")
-	p.drawCountyWords(s)
-	s.needHeight(14 * bodyLead)
-	s.drawHeading("移交")
-	handed := "　　年　　月　　日"
-	if p.HandedOver != "" {
-		handed = dayText(p.HandedOver)
-	}
-	s.drawFacts(textWidth, fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
-		fact{"遗留问题", openProblems(p.OpenProblems)})
-	s.drawLastNotes(bodyLead/2+3*signatureLead, provenanceText(p.From))
-	s.skipHeight(bodyLead / 2)
-	s.drawSignatures(fact{"移交单位（建设、代建）", p.Party}, fact{"施工单位", p.Contractor}, fact{"接管单位", p.Office})
-	return s.writeFile(w)
+	return writeSheet(w, p.Name+"移交接管记录", func(s *sheet) {
+		s.drawTitle(p.Name, "移交接管记录")
+		p.drawOverview(s)
+		s.drawHeading("移交内容")
+		p.drawFinishedWorks(s)
+		s.drawHeading("移交资料")
+		if len(p.Papers) == 0 {
+			s.drawPlain("没有登记的资料。")
+		}
+		for i, title := range p.Papers {
+			s.drawPlain(fmt.Sprintf("%d. %s", i+1, title))
+		}
+		s.drawHeading("验收和保修")
+		s.drawFacts(fact{"验收日期", dayText(p.Accepted)}, fact{"验收结论",
+			map[bool]string{true: "合格", false: "整改后复验"}[p.Qualified]})
+		p.drawWarranty(s)
+		s.drawParagraph("保修期内出现质量问题的，由施工单位负责维修，" + cmp.Or(p.Party, "代建单位") + "负责督促。")
+		p.drawCountyWords(s)
+		s.needHeight(14 * bodyLead)
+		s.drawHeading("移交")
+		handed := "　　年　　月　　日"
+		if p.HandedOver != "" {
+			handed = dayText(p.HandedOver)
+		}
+		s.drawFacts(fact{"移交日期", handed}, fact{"接管单位", p.Office}, fact{"接管人", p.Receiver},
+			fact{"遗留问题", openProblems(p.OpenProblems)})
+		s.drawLastNotes(bodyLead/2+3*signatureLead, provenanceText(p.From))
+		s.skipHeight(bodyLead / 2)
+		s.drawSignatures(fact{"移交单位（建设、代建）", p.Party}, fact{"施工单位", p.Contractor}, fact{"接管单位", p.Office})
+	})
 }
 
 func openProblems(count int) string {
@@ -222,7 +213,7 @@ func (p ProjectPaper) drawOverview(s *sheet) {
 		area += fmt.Sprintf("（%d 户面积%s）", p.WithoutArea, NotGiven)
 	}
 	s.drawHeading("项目概况")
-	s.drawFacts(textWidth,
+	s.drawFacts(
 		fact{"项目编号", p.Number}, fact{"小区", p.Estate}, fact{"社区", p.Community}, fact{"地址", p.Address},
 		fact{"规模", fmt.Sprintf("%d 栋、%d 个单元、%d 户，建筑面积 %s", p.Buildings, p.Units, p.Households, area)},
 		fact{"代建单位", p.Party}, fact{"施工单位", p.Contractor}, fact{"监理单位", p.Supervisor}, fact{"设计单位", p.Designer},
@@ -281,6 +272,6 @@ func (p ProjectPaper) drawMoney(s *sheet) {
 }
 
 func (p ProjectPaper) drawWarranty(s *sheet) {
-	s.drawFacts(textWidth, fact{"防水工程保修至", dayText(p.Waterproofing)}, fact{"设备、管线、装修保修至", dayText(p.Equipment)})
+	s.drawFacts(fact{"防水工程保修至", dayText(p.Waterproofing)}, fact{"设备、管线、装修保修至", dayText(p.Equipment)})
 	s.drawNote("依据《建设工程质量管理条例》第四十条：防水工程五年，电气管线、给排水管道、设备安装和装修工程两年，自竣工验收合格之日起计算。")
 }

@@ -7,22 +7,12 @@ import (
 	"gongdi/model"
 )
 
-// QuestionnaireColumn is the heading of a column in a questionnaire workbook, and its width in characters.
-type QuestionnaireColumn struct {
-	Head  string
-	Width float64
-}
-
 // WriteQuestionnaire writes a questionnaire as a workbook that can be edited and imported again. One worksheet holds
 // the rows under the column headings, and another the instructions.
-func WriteQuestionnaire(w io.Writer, columns []QuestionnaireColumn, rows [][]string, notes []string,
+func WriteQuestionnaire(w io.Writer, columns []Head, rows [][]string, notes []string,
 	from model.Provenance) error {
 	b := newBook(from)
-	fields := make([]field, 0, len(columns))
-	for _, c := range columns {
-		fields = append(fields, field{c.Head, c.Width})
-	}
-	t := b.newSheet("问卷", fields...)
+	t := b.newSheet("问卷", columns...)
 	for _, row := range rows {
 		cells := make([]any, 0, len(row))
 		for _, cell := range row {
@@ -31,7 +21,7 @@ func WriteQuestionnaire(w io.Writer, columns []QuestionnaireColumn, rows [][]str
 		t.addRow(cells...)
 	}
 	t.finishSheet()
-	t = b.newSheet("填写说明", field{"填写说明", 110})
+	t = b.newSheet("填写说明", Head{"填写说明", 110})
 	for _, note := range notes {
 		t.addRow(note)
 	}

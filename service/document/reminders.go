@@ -14,9 +14,9 @@ type Reminder struct{ Estate, Building, Unit, Homes, Who string }
 // The list is for building wardens (楼栋长).
 func WriteReminders(w io.Writer, rows []Reminder, from model.Provenance) error {
 	b := newBook(from)
-	fields := []field{{"楼栋", 12}, {"单元", 12}, {"房屋", 40}, {"产权人", 24}, {"已提醒", 10}, {"备注", 30}}
+	fields := []Head{{"楼栋", 12}, {"单元", 12}, {"房屋", 40}, {"产权人", 24}, {"已提醒", 10}, {"备注", 30}}
 	if len(rows) > 0 && rows[0].Estate != "" {
-		fields = append(fields, field{"小区", 24}) // last, so that the other columns keep their places
+		fields = append(fields, Head{"小区", 24}) // last, so that the other columns keep their places
 	}
 	t := b.newSheet("待提醒名单", fields...)
 	for _, r := range rows {

@@ -39,45 +39,42 @@ type ReportBar struct {
 
 // ReportPDF writes a statistical report as an A4 PDF.
 func ReportPDF(w io.Writer, r Report) error {
-	s, err := newSheet(r.Scope + r.Title)
-	if err != nil {
-		return fmt.Errorf("write a report: %w", err)
-	}
-	s.drawTitle(r.Scope, r.Title)
-	parts := r.nonEmptyParts()
-	for i, p := range parts {
-		t := table{}
-		if i == len(parts)-1 {
-			t.below = s.barsHeight(p.chart()) + smallLead/3 + s.noteHeight(p.Note) + s.sealedHeight(provenanceText(r.From))
-		}
-		for i, h := range p.Heads {
-			stand := centred
-			if i == 0 {
-				stand = flushLeft
+	return writeSheet(w, r.Scope+r.Title, func(s *sheet) {
+		s.drawTitle(r.Scope, r.Title)
+		parts := r.nonEmptyParts()
+		for i, p := range parts {
+			t := table{}
+			if i == len(parts)-1 {
+				t.below = s.barsHeight(p.chart()) + smallLead/3 + s.noteHeight(p.Note) + s.sealedHeight(provenanceText(r.From))
 			}
-			t.columns = append(t.columns, column{h.Name, h.Share, stand})
-		}
-		for _, row := range p.Rows {
-			cells := make([]string, 0, len(row))
-			for _, cell := range row {
-				cells = append(cells, printedValue(cell))
+			for i, h := range p.Heads {
+				stand := centred
+				if i == 0 {
+					stand = flushLeft
+				}
+				t.columns = append(t.columns, column{h.Name, h.Share, stand})
 			}
-			t.rows = append(t.rows, cells)
+			for _, row := range p.Rows {
+				cells := make([]string, 0, len(row))
+				for _, cell := range row {
+					cells = append(cells, printedValue(cell))
+				}
+				t.rows = append(t.rows, cells)
+			}
+			s.keepTogether(s.headingHeight(p.Title) + s.measureShortTable(t))
+			s.drawHeading(p.Title)
+			s.drawTable(t)
+			s.drawBars(p.chart())
+			if p.Note != "" {
+				s.skipHeight(smallLead / 3)
+				s.drawNote(p.Note)
+			}
 		}
-		s.keepTogether(s.headingHeight(p.Title) + s.measureShortTable(t))
-		s.drawHeading(p.Title)
-		s.drawTable(t)
-		s.drawBars(p.chart())
-		if p.Note != "" {
-			s.skipHeight(smallLead / 3)
-			s.drawNote(p.Note)
+		if len(parts) == 0 {
+			s.drawPlain("没有记录。")
 		}
-	}
-	if len(parts) == 0 {
-		s.drawPlain("没有记录。")
-	}
-	s.endingSealed(provenanceText(r.From), r.From.Unit, dayText(quantity.DateOf(r.From.At)))
-	return s.writeFile(w)
+		s.endingSealed(provenanceText(r.From), r.From.Unit, dayText(quantity.DateOf(r.From.At)))
+	})
 }
 
 // nonEmptyParts returns the report's sections that have at least one row.
@@ -122,7 +119,7 @@ func ReportBook(w io.Writer, r Report) error {
 }
 
 func (b *book) addReport(r Report) {
-	about := b.newSheet("说明", field{"项目", 20}, field{"内容", 60})
+	about := b.newSheet("说明", Head{"项目", 20}, Head{"内容", 60})
 	about.addRow("名称", r.Scope+r.Title)
 	about.writeFacts(r.From)
 	for _, p := range r.Parts {
@@ -135,13 +132,13 @@ func (b *book) addReport(r Report) {
 	}
 	about.finishSheet()
 	for _, p := range r.nonEmptyParts() {
-		fields := make([]field, 0, len(p.Heads))
+		fields := make([]Head, 0, len(p.Heads))
 		for i, h := range p.Heads {
 			width := 16.0 // wide enough for a date
 			if i == 0 {
 				width = 28
 			}
-			fields = append(fields, field{h.Name, width})
+			fields = append(fields, Head{h.Name, width})
 		}
 		t := b.newSheet(p.Title, fields...)
 		for _, row := range p.Rows {

@@ -35,8 +35,8 @@ func ResultWorkbook(w io.Writer, r Result, voters []VoterRow, from model.Provena
 // writeResult writes a worksheet with a motion's vote counts, their comparison with the thresholds, and the motion's
 // details.
 func (b *book) writeResult(name string, r *Result, from model.Provenance) {
-	t := b.newSheet(name, field{"项目", 22}, field{"人数（户数）", 44}, field{"占比", 14}, field{"面积（㎡）", 18}, field{"面积占比", 14},
-		field{"占比的基数", 14})
+	t := b.newSheet(name, Head{"项目", 22}, Head{"人数（户数）", 44}, Head{"占比", 14}, Head{"面积（㎡）", 18}, Head{"面积占比", 14},
+		Head{"占比的基数", 14})
 	if r.Caveat != "" {
 		t.writeAcrossColumns(r.Caveat, r.CaveatText)
 	}
@@ -98,7 +98,7 @@ func (b *book) writeParts(name, head string, r *Result, parts []BreakdownRow) {
 	if len(parts) == 0 {
 		return
 	}
-	fields := []field{{head, 20}}
+	fields := []Head{{head, 20}}
 	agree, oppose := "同意", "不同意"
 	if r.hasSelection() {
 		agree, oppose = "同意或作出选择", "不同意或都不同意"
@@ -109,11 +109,11 @@ func (b *book) writeParts(name, head string, r *Result, parts []BreakdownRow) {
 	}
 	addCounts := func(names ...string) {
 		for _, name := range names {
-			fields = append(fields, field{name + heads, 10}, field{name + "面积（㎡）", 13})
+			fields = append(fields, Head{name + heads, 10}, Head{name + "面积（㎡）", 13})
 		}
 	}
 	addCounts("名册", "参与")
-	fields = append(fields, field{"参与率（按" + heads + "）", 10}, field{"参与率（按面积）", 13})
+	fields = append(fields, Head{"参与率（按" + heads + "）", 10}, Head{"参与率（按面积）", 13})
 	addCounts(agree, oppose, "弃权", "无效")
 	t := b.newSheet(name, fields...)
 	for _, p := range parts {
@@ -139,7 +139,7 @@ func (b *book) writeItems(r *Result) {
 	if len(r.Items) == 0 {
 		return
 	}
-	t := b.newSheet("改造内容", field{"序号", 8}, field{"改造内容", 60}, field{"选择数", 14}, field{"占参与", 14})
+	t := b.newSheet("改造内容", Head{"序号", 8}, Head{"改造内容", 60}, Head{"选择数", 14}, Head{"占参与", 14})
 	for i, item := range r.Items {
 		t.addRow(int64(i+1), item.Label, item.Heads, proportion{item.Heads, r.Participating.Heads})
 	}
@@ -158,7 +158,7 @@ func (b *book) writeHomes(r *Result) {
 	if len(rows) == 0 {
 		return
 	}
-	t := b.newSheet("需说明的房屋", field{"情况", 60}, field{"房屋", 40})
+	t := b.newSheet("需说明的房屋", Head{"情况", 60}, Head{"房屋", 40})
 	for _, row := range rows {
 		t.addRow(row[0], row[1])
 	}
@@ -171,8 +171,8 @@ func (b *book) writeReceiptLog(r *Result) {
 	if len(r.Intake) == 0 {
 		return
 	}
-	t := b.newSheet("收票登记", field{"时间", 24}, field{"方式", 14}, field{"地点", 30}, field{"份数", 10}, field{"经手人", 30},
-		field{"作废原因", 30})
+	t := b.newSheet("收票登记", Head{"时间", 24}, Head{"方式", 14}, Head{"地点", 30}, Head{"份数", 10}, Head{"经手人", 30},
+		Head{"作废原因", 30})
 	for _, i := range r.Intake {
 		t.addRow(i.At, i.Way, i.Place, int64(i.Sheets), joinLabels(i.Collectors), i.Struck)
 	}
@@ -180,8 +180,8 @@ func (b *book) writeReceiptLog(r *Result) {
 }
 
 func (b *book) writeVoters(voters []VoterRow) {
-	t := b.newSheet("名册", field{"楼栋", 14}, field{"单元", 14}, field{"房屋", 40}, field{"业主", 24}, field{"面积（㎡）", 16},
-		field{"参与情况", 20})
+	t := b.newSheet("名册", Head{"楼栋", 14}, Head{"单元", 14}, Head{"房屋", 40}, Head{"业主", 24}, Head{"面积（㎡）", 16},
+		Head{"参与情况", 20})
 	for _, v := range voters {
 		t.addRow(v.Building, v.Unit, joinLabels(v.Labels), v.OwnersMasked, areaInBook(1, v.Area), v.Participation.Words())
 	}
@@ -192,7 +192,7 @@ func (b *book) writeService(c *DeliveryCounts, k Kind) {
 	if c == nil {
 		return
 	}
-	t := b.newSheet("送达情况", field{"项目", 36}, field{k.voterUnit() + "数", 36}, field{"面积（㎡）", 36})
+	t := b.newSheet("送达情况", Head{"项目", 36}, Head{k.voterUnit() + "数", 36}, Head{"面积（㎡）", 36})
 	defer t.finishSheet()
 	if c.Broken {
 		t.writeAcrossColumns("说明", c.summaryText(k))

@@ -65,40 +65,37 @@ func (p *Scheme) AddLine(class string, l SchemeLine) {
 // WriteScheme writes a renewal scheme (改造方案) as a PDF, with its work items by class, its funding and its list of
 // drawings.
 func WriteScheme(w io.Writer, p Scheme) error {
-	s, err := newSheet(p.Place + "改造方案")
-	if err != nil {
-		return fmt.Errorf("write a scheme: %w", err)
-	}
-	s.drawTitle(p.Place, "改造方案")
-	if words := p.statusText(); words != "" {
-		s.drawVerdict(words)
-	}
-	s.drawHeading("基本情况")
-	s.drawFacts(textWidth, fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
-		fact{"名称更正", p.correctionText()},
-		fact{"编制", dayText(quantity.DateOf(p.WrittenAt))},
-		fact{"公布", p.publicationText()}, fact{"修改原因", p.Reason}, fact{"改造范围", p.Coverage}, fact{"改造重点", p.Focus},
-		fact{"计划工期", quantity.PeriodWords(p.StartsOn, p.EndsOn)}, fact{"推进措施", p.Measures})
-	s.drawHeading("改造内容")
-	s.drawContents(p)
-	words := ""
-	if p.Digest != "" {
-		words = "本版指纹：" + p.Digest
-	}
-	if p.Estimate != 0 || len(p.Money) > 0 {
-		s.drawHeading("资金")
-		s.drawMoney(p, s.sealedHeight(words))
-	}
-	if len(p.Drawings) > 0 {
-		s.drawHeading("图纸目录")
-		t := table{columns: []column{{"序号", 1, centred}, {"图纸", 9, flushLeft}}, below: s.sealedHeight(words)}
-		for i, name := range p.Drawings {
-			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), name})
+	return writeSheet(w, p.Place+"改造方案", func(s *sheet) {
+		s.drawTitle(p.Place, "改造方案")
+		if words := p.statusText(); words != "" {
+			s.drawVerdict(words)
 		}
-		s.drawTable(t)
-	}
-	s.endingSealed(words, p.Issuer, cmp.Or(p.publicationText(), dayText(quantity.DateOf(p.WrittenAt))))
-	return s.writeFile(w)
+		s.drawHeading("基本情况")
+		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
+			fact{"名称更正", p.correctionText()},
+			fact{"编制", dayText(quantity.DateOf(p.WrittenAt))},
+			fact{"公布", p.publicationText()}, fact{"修改原因", p.Reason}, fact{"改造范围", p.Coverage}, fact{"改造重点", p.Focus},
+			fact{"计划工期", quantity.PeriodWords(p.StartsOn, p.EndsOn)}, fact{"推进措施", p.Measures})
+		s.drawHeading("改造内容")
+		s.drawContents(p)
+		words := ""
+		if p.Digest != "" {
+			words = "本版指纹：" + p.Digest
+		}
+		if p.Estimate != 0 || len(p.Money) > 0 {
+			s.drawHeading("资金")
+			s.drawMoney(p, s.sealedHeight(words))
+		}
+		if len(p.Drawings) > 0 {
+			s.drawHeading("图纸目录")
+			t := table{columns: []column{{"序号", 1, centred}, {"图纸", 9, flushLeft}}, below: s.sealedHeight(words)}
+			for i, name := range p.Drawings {
+				t.rows = append(t.rows, []string{fmt.Sprint(i + 1), name})
+			}
+			s.drawTable(t)
+		}
+		s.endingSealed(words, p.Issuer, cmp.Or(p.publicationText(), dayText(quantity.DateOf(p.WrittenAt))))
+	})
 }
 
 func (p Scheme) statusText() string {
@@ -190,14 +187,11 @@ func (s *sheet) drawMoney(p Scheme, below float64) {
 	if p.ResidentsPart != "" {
 		facts = append(facts, fact{"居民出资", p.ResidentsPart})
 	}
-	s.drawFacts(textWidth, facts...)
+	s.drawFacts(facts...)
 	t := table{columns: []column{{"资金来源", 3, flushLeft}, {"用于", 3, flushLeft}, {"金额（元）", 3, flushRight},
 		{"说明", 4, flushLeft}}}
 	for _, m := range p.Money {
-		use := m.For
-		if use == "" {
-			use = "整个方案"
-		}
+		use := cmp.Or(m.For, "整个方案")
 		t.rows = append(t.rows, []string{m.Source, use, m.Amount.String(), m.Note})
 	}
 	t.below = below

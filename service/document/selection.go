@@ -265,8 +265,8 @@ func (b *book) writeVotes(motions []Result) {
 	if !slices.ContainsFunc(motions, func(r Result) bool { return r.Selection != nil }) {
 		return
 	}
-	t := b.newSheet("得票", field{"议题", 30}, field{"候选人或选项", 30}, field{"人数", 10}, field{"占参与人数", 14},
-		field{"面积（㎡）", 16}, field{"占参与面积", 14}, field{"结果", 12})
+	t := b.newSheet("得票", Head{"议题", 30}, Head{"候选人或选项", 30}, Head{"人数", 10}, Head{"占参与人数", 14},
+		Head{"面积（㎡）", 16}, Head{"占参与面积", 14}, Head{"结果", 12})
 	for i := range motions {
 		r := &motions[i]
 		if r.Selection == nil {

@@ -112,33 +112,30 @@ func (l *DeliveryList) describeStanding() (mark, basis string) {
 func WriteDeliveryList(w io.Writer, l DeliveryList) error {
 	mark, basis := l.describeStanding()
 	name := "送达情况表" + mark
-	s, err := newSheet(name + "　" + l.Title)
-	if err != nil {
-		return fmt.Errorf("list the service: %w", err)
-	}
-	s.drawTitle(name)
-	s.drawFacts(textWidth, fact{"事项名称", l.Title}, fact{"范围", l.Scope}, fact{"发布时间", instantText(l.Period.Published)},
-		fact{"截止时间", instantText(l.Period.Closes)}, fact{"说明", basis})
-	s.skipHeight(underTable)
-	s.drawServiceCounts(&l.DeliveryCounts, l.Kind)
-	s.skipHeight(underTable)
-	t := table{columns: []column{
-		{"序号", 30, centred}, {"房屋", 80, flushLeft}, {"产权人", 56, flushLeft}, {"面积（㎡）", 56, flushRight},
-		{"状态", 38, centred}, {"日期", 82, centred}, {"方式和说明", 109, flushLeft},
-	}}
-	for i, r := range l.Rows {
-		day := ""
-		if r.At != nil {
-			day = dayText(quantity.DateOf(*r.At))
+	return writeSheet(w, name+"　"+l.Title, func(s *sheet) {
+		s.drawTitle(name)
+		s.drawFacts(fact{"事项名称", l.Title}, fact{"范围", l.Scope}, fact{"发布时间", instantText(l.Period.Published)},
+			fact{"截止时间", instantText(l.Period.Closes)}, fact{"说明", basis})
+		s.skipHeight(underTable)
+		s.drawServiceCounts(&l.DeliveryCounts, l.Kind)
+		s.skipHeight(underTable)
+		t := table{columns: []column{
+			{"序号", 30, centred}, {"房屋", 80, flushLeft}, {"产权人", 56, flushLeft}, {"面积（㎡）", 56, flushRight},
+			{"状态", 38, centred}, {"日期", 82, centred}, {"方式和说明", 109, flushLeft},
+		}}
+		for i, r := range l.Rows {
+			day := ""
+			if r.At != nil {
+				day = dayText(quantity.DateOf(*r.At))
+			}
+			area := unknownArea
+			if r.Area > 0 {
+				area = r.Area.Grouped()
+			}
+			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, area, r.State,
+				day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
 		}
-		area := unknownArea
-		if r.Area > 0 {
-			area = r.Area.Grouped()
-		}
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), joinLabels(r.Homes), r.OwnersMasked, area, r.State,
-			day, strings.TrimSpace(r.Way + "\n" + strings.Join(r.Notes, "\n"))})
-	}
-	s.tableAndEnd(t, closingBlock{words: []string{"本表存档备查，不得张贴。" + provenanceText(l.From)},
-		offices: []string{"经办人", "复核人"}, from: l.From, sealed: true})
-	return s.writeFile(w)
+		s.tableAndEnd(t, closingBlock{words: []string{"本表存档备查，不得张贴。" + provenanceText(l.From)},
+			offices: []string{"经办人", "复核人"}, from: l.From, sealed: true})
+	})
 }

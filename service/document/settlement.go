@@ -36,37 +36,34 @@ type SettledHome struct {
 // WriteSettlement writes a lift's final account (结算表) as an A4 PDF for the stairwell. Up to 36 homes usually fit on one
 // page.
 func WriteSettlement(w io.Writer, t *Settlement) error {
-	s, err := newSheet(t.Unit + "加装电梯结算表")
-	if err != nil {
-		return err
-	}
-	s.drawTitle(t.Unit, "加装电梯结算表")
-	s.y -= smallLead
-	state, day := "草稿，未经复核，不作收款、退款的依据", ""
-	if t.ConfirmedAt != nil {
-		state, day = fmt.Sprintf("第 %d 次结算", t.Number), dayText(quantity.DateOf(*t.ConfirmedAt))
-		if !t.InEffect {
-			state += "，已经失效，仅供存档"
-		} else if t.IsSuspended {
-			state += "。业主表决结果待定，应补的款项暂不收取"
+	return writeSheet(w, t.Unit+"加装电梯结算表", func(s *sheet) {
+		s.drawTitle(t.Unit, "加装电梯结算表")
+		s.y -= smallLead
+		state, day := "草稿，未经复核，不作收款、退款的依据", ""
+		if t.ConfirmedAt != nil {
+			state, day = fmt.Sprintf("第 %d 次结算", t.Number), dayText(quantity.DateOf(*t.ConfirmedAt))
+			if !t.InEffect {
+				state += "，已经失效，仅供存档"
+			} else if t.IsSuspended {
+				state += "。业主表决结果待定，应补的款项暂不收取"
+			}
 		}
-	}
-	s.drawNote(fmt.Sprintf("%s。账目截至%s。金额单位：元。事由：%s", state, instantText(t.ComputedAt),
-		strings.Join(strings.Fields(t.Reason), " ")))
-	s.skipHeight(4)
-	s.drawTable(t.tabulateCost())
-	notes := t.explain()
-	lines := len(s.newMeasure(smallSize, textWidth, 0).wrapText(notes))
-	s.drawFittedTable(t.tabulateHomes(), float64(lines)*(smallLead+1.5)+3*bodyLead)
-	s.drawNote(notes)
-	s.skipHeight(bodyLead / 2)
-	for _, pair := range [][2]string{{"经办：" + t.ComputedBy, t.Issuer + "（盖章）"}, {"复核：" + t.ConfirmedBy, day}} {
-		s.needHeight(bodyLead)
-		s.drawLine(left, s.y, bodyLead, s.printableText(pair[0]), textStyle{size: bodySize})
-		s.drawCentred(right-textWidth/4, s.y, s.printableText(pair[1]), textStyle{size: bodySize})
-		s.y += bodyLead
-	}
-	return s.writeFile(w)
+		s.drawNote(fmt.Sprintf("%s。账目截至%s。金额单位：元。事由：%s", state, instantText(t.ComputedAt),
+			strings.Join(strings.Fields(t.Reason), " ")))
+		s.skipHeight(4)
+		s.drawTable(t.tabulateCost())
+		notes := t.explain()
+		lines := len(s.newMeasure(smallSize, textWidth, 0).wrapText(notes))
+		s.drawFittedTable(t.tabulateHomes(), float64(lines)*(smallLead+1.5)+3*bodyLead)
+		s.drawNote(notes)
+		s.skipHeight(bodyLead / 2)
+		for _, pair := range [][2]string{{"经办：" + t.ComputedBy, t.Issuer + "（盖章）"}, {"复核：" + t.ConfirmedBy, day}} {
+			s.needHeight(bodyLead)
+			s.drawLine(left, s.y, bodyLead, s.printableText(pair[0]), textStyle{size: bodySize})
+			s.drawCentred(right-textWidth/4, s.y, s.printableText(pair[1]), textStyle{size: bodySize})
+			s.y += bodyLead
+		}
+	})
 }
 
 func (t *Settlement) tabulateCost() table {
@@ -127,12 +124,8 @@ func (s *sheet) drawFittedTable(t table, below float64) {
 		s.drawTable(t)
 		return
 	}
-	var heads []string
-	for _, c := range t.columns {
-		heads = append(heads, c.head)
-	}
 	s.drawShade(left, s.y, textWidth, height, 236)
-	for n, row := range append([][]string{heads}, t.rows...) {
+	for n, row := range append([][]string{t.listHeads()}, t.rows...) {
 		x := left
 		for i, width := range t.columnWidths() {
 			text, size := s.printableText(row[i]), min(bodySize-1, height*0.78)

@@ -85,6 +85,16 @@ func newSheetOfSize(name string, size gopdf.Rect) (*sheet, error) {
 	return s, nil
 }
 
+// writeSheet writes an A4 PDF with the content that draw adds. name is its title and appears in each page's footer.
+func writeSheet(w io.Writer, name string, draw func(s *sheet)) error {
+	s, err := newSheet(name)
+	if err != nil {
+		return err
+	}
+	draw(s)
+	return s.writeFile(w)
+}
+
 // replaceUnprintable replaces characters beyond U+FFFF, which the PDF's properties cannot hold, with 〓.
 func replaceUnprintable(text string) string {
 	return strings.Map(func(r rune) rune {

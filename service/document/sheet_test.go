@@ -169,7 +169,7 @@ func FuzzASheetBearsAnyText(f *testing.F) {
 		pages := made(t, func(s *sheet) {
 			s.drawTitle(text)
 			s.drawParagraph(text)
-			s.drawFacts(textWidth, fact{"事项", text})
+			s.drawFacts(fact{"事项", text})
 			s.drawTable(table{columns: []column{{"甲", 1, centred}, {"乙", 9, flushLeft}}, rows: [][]string{{text, text}}})
 			s.drawSignatures(fact{"计票人", text})
 			s.drawStampPlace(text, "")

@@ -87,13 +87,8 @@ func (f *shortForm) drawPage() {
 
 // write draws left-aligned text, wrapped to the given width.
 func (f *shortForm) write(width, size float64, shade uint8, text string) {
-	if text = strings.TrimSpace(text); text == "" {
-		return
-	}
-	size *= f.scale
-	for _, l := range f.newMeasure(size, width, 0).wrapText(f.printableText(text)) {
-		f.drawLine(pollLeft, f.y, size*leadOfSize, l.text, textStyle{size: size, shade: shade})
-		f.y += size * leadOfSize
+	if text = strings.TrimSpace(text); text != "" {
+		f.drawLeft(width, textStyle{size: size * f.scale, shade: shade}, text)
 	}
 }
 

@@ -65,14 +65,14 @@ func (s *sheet) drawSlip(all *Slips, home Slip) {
 	if home.Arriving > 0 {
 		paid += "（已交的款项中，" + home.Arriving.String() + " 元正在核对）"
 	}
-	s.drawFacts(textWidth, fact{"房屋", home.Home}, fact{"筹资事项", all.Title}, fact{"筹资标准", basis},
+	s.drawFacts(fact{"房屋", home.Home}, fact{"筹资事项", all.Title}, fact{"筹资标准", basis},
 		fact{"建筑面积", area}, fact{"交款期限", dayText(all.DueOn)}, fact{"已交", paid})
 	s.drawVerdict(verdict + " 元　汇款码 " + home.Code)
 	s.drawPlain("到社区交款：请带上本单，收款人填好下面的收据后交还给您。")
-	s.drawFacts(textWidth, fact{"地址", all.Address}, fact{"电话", all.Telephone})
+	s.drawFacts(fact{"地址", all.Address}, fact{"电话", all.Telephone})
 	if all.Account != "" {
 		s.drawPlain("银行转账：请在附言里写上汇款码。")
-		s.drawFacts(textWidth, fact{"户名", all.Holder}, fact{"开户行", all.Bank}, fact{"账号", all.Account})
+		s.drawFacts(fact{"户名", all.Holder}, fact{"开户行", all.Bank}, fact{"账号", all.Account})
 	}
 	s.drawPlain("只转到社区公布的账户，不要转给个人。")
 	s.endingSealed("通知单不是欠款凭据。金额有误或者交款有困难，请联系社区。筹资结束后的余款按各户所交比例退还。",

@@ -59,45 +59,42 @@ type PublicSuggestion struct {
 // WriteStatement writes the report on a finished publicity period (公示情况说明) as an A4 PDF for the archive.
 func WriteStatement(w io.Writer, p PublicityStatement) error {
 	p.Title = strings.TrimSuffix(strings.TrimSuffix(p.Title, "公示"), "的")
-	s, err := newSheet(p.Title + "公示情况说明")
-	if err != nil {
-		return fmt.Errorf("write a publicity statement: %w", err)
-	}
-	s.drawTitle(p.Title, "公示情况说明")
-	s.drawHeading("公示的时间和范围")
-	s.drawFacts(textWidth,
-		fact{"公示范围", p.Audience},
-		fact{"公示期", fmt.Sprintf("%s至%s，公示 %d 日（首日不计，末日为法定休假日的顺延）", dayText(p.BeginsOn), p.EndsOn.DeadlineWords(p.Provisional),
-			p.Days)},
-		fact{"知晓情况", fmt.Sprintf("共 %d 户，已读 %d 户，确认 %d 户，当面告知 %d 户", p.Homes, p.Read, p.Confirmed, p.InPerson)})
-	if len(p.Versions) > 1 {
-		s.drawHeading("公示期间的重要修改")
-		t := table{columns: []column{{"版本", 1, centred}, {"起算日", 2, centred}, {"修改理由", 5, flushLeft}}}
-		for _, v := range p.Versions {
-			t.rows = append(t.rows, []string{fmt.Sprint(v.Number), dayText(v.BeginsOn), v.Reason})
+	return writeSheet(w, p.Title+"公示情况说明", func(s *sheet) {
+		s.drawTitle(p.Title, "公示情况说明")
+		s.drawHeading("公示的时间和范围")
+		s.drawFacts(
+			fact{"公示范围", p.Audience},
+			fact{"公示期", fmt.Sprintf("%s至%s，公示 %d 日（首日不计，末日为法定休假日的顺延）", dayText(p.BeginsOn),
+				p.EndsOn.DeadlineWords(p.Provisional), p.Days)},
+			fact{"知晓情况", fmt.Sprintf("共 %d 户，已读 %d 户，确认 %d 户，当面告知 %d 户", p.Homes, p.Read, p.Confirmed, p.InPerson)})
+		if len(p.Versions) > 1 {
+			s.drawHeading("公示期间的重要修改")
+			t := table{columns: []column{{"版本", 1, centred}, {"起算日", 2, centred}, {"修改理由", 5, flushLeft}}}
+			for _, v := range p.Versions {
+				t.rows = append(t.rows, []string{fmt.Sprint(v.Number), dayText(v.BeginsOn), v.Reason})
+			}
+			s.drawTable(t)
+			s.drawNote("每次重要修改后，公示期重新计算。")
 		}
-		s.drawTable(t)
-		s.drawNote("每次重要修改后，公示期重新计算。")
-	}
-	s.drawPostings(p.Postings)
-	s.drawObjections(p.Objections, p.WithdrawnObjections)
-	s.drawConcerns(p.Concerns)
-	closing := closingBlock{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From,
-		sealed: true}
-	s.needHeight(s.endingHeight(closing) + 4*bodyLead)
-	s.drawHeading("意见建议及采纳情况")
-	if len(p.Suggestions) == 0 {
-		s.drawPlain("公示期内没有收到意见建议。")
-	} else {
-		t := table{columns: []column{{"序号", 1, centred}, {"意见建议", 6, flushLeft}, {"结果", 2, centred}, {"答复", 6, flushLeft}}}
-		for i, g := range p.Suggestions {
-			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), g.Text, g.Status, g.Answer})
+		s.drawPostings(p.Postings)
+		s.drawObjections(p.Objections, p.WithdrawnObjections)
+		s.drawConcerns(p.Concerns)
+		closing := closingBlock{words: []string{provenanceText(p.From)}, offices: []string{"经办人", "负责人"}, from: p.From,
+			sealed: true}
+		s.needHeight(s.endingHeight(closing) + 4*bodyLead)
+		s.drawHeading("意见建议及采纳情况")
+		if len(p.Suggestions) == 0 {
+			s.drawPlain("公示期内没有收到意见建议。")
+		} else {
+			t := table{columns: []column{{"序号", 1, centred}, {"意见建议", 6, flushLeft}, {"结果", 2, centred}, {"答复", 6, flushLeft}}}
+			for i, g := range p.Suggestions {
+				t.rows = append(t.rows, []string{fmt.Sprint(i + 1), g.Text, g.Status, g.Answer})
+			}
+			t.below = s.endingHeight(closing)
+			s.drawTable(t)
 		}
-		t.below = s.endingHeight(closing)
-		s.drawTable(t)
-	}
-	s.end(closing)
-	return s.writeFile(w)
+		s.end(closing)
+	})
 }
 
 func (s *sheet) drawObjections(standing []PublicObjection, withdrawn int) {

@@ -75,15 +75,13 @@ type CodedAnswers struct {
 	Rows [][]string
 }
 
-func shareText(hundredths int64) string {
-	return fmt.Sprintf("%d.%02d%%", hundredths/100, hundredths%100)
-}
+func shareText(hundredths int64) string { return pointsText(hundredths) + "%" }
 
 // SurveyBook writes a survey's statistics, its coded answers and the code book as .xlsx.
 func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	b := newBook(r.From)
-	t := b.newSheet("统计结果", field{"题号", 12}, field{"题目", 40}, field{"选项或指标", 30}, field{"数量", 10}, field{"占有效回答", 14},
-		field{"有效", 10}, field{"不清楚", 10}, field{"未作答", 10})
+	t := b.newSheet("统计结果", Head{"题号", 12}, Head{"题目", 40}, Head{"选项或指标", 30}, Head{"数量", 10}, Head{"占有效回答", 14},
+		Head{"有效", 10}, Head{"不清楚", 10}, Head{"未作答", 10})
 	t.addRow("", r.Title+"（"+r.Audience+"）", "应答户数", r.Base, "", "", "", "")
 	t.addRow("", r.Rule, "收回", r.Responses, r.Rate, "", "", "")
 	for _, q := range r.Questions {
@@ -104,9 +102,9 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	if r.Earlier != nil {
 		r.Earlier.writeSheet(b, r)
 	}
-	fields := make([]field, 0, len(c.Head))
+	fields := make([]Head, 0, len(c.Head))
 	for _, head := range c.Head {
-		fields = append(fields, field{SafeText(head), 14})
+		fields = append(fields, Head{SafeText(head), 14})
 	}
 	t = b.newSheet("编码数据", fields...)
 	for _, row := range c.Rows {
@@ -117,8 +115,8 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 		t.addRow(cells...)
 	}
 	t.finishSheet()
-	t = b.newSheet("编码本", field{"题号", 12}, field{"题型", 14}, field{"题目", 40}, field{"编码", 20}, field{"含义", 40},
-		field{"显示条件", 30})
+	t = b.newSheet("编码本", Head{"题号", 12}, Head{"题型", 14}, Head{"题目", 40}, Head{"编码", 20}, Head{"含义", 40},
+		Head{"显示条件", 30})
 	for _, q := range r.Questions {
 		t.addRow(q.Code, q.Type, q.Label, "", "", q.Condition)
 		for _, o := range q.Options {
@@ -156,73 +154,61 @@ func CodedCSV(w io.Writer, c CodedAnswers) error {
 
 // guardNegative escapes a cell like SafeText, but leaves negative numbers unchanged.
 func guardNegative(cell string) string {
-	if len(cell) > 1 && cell[0] == '-' && digitsOnly(cell[1:]) {
+	if len(cell) > 1 && cell[0] == '-' && strings.Trim(cell[1:], "0123456789.") == "" {
 		return cell
 	}
 	return SafeText(cell)
-}
-
-func digitsOnly(text string) bool {
-	for _, r := range text {
-		if (r < '0' || r > '9') && r != '.' {
-			return false
-		}
-	}
-	return true
 }
 
 // SurveyPDF writes a survey's statistics as an A4 PDF report. Satisfaction questions and matrix questions are shown as
 // tables, and other choice questions as bar charts.
 func SurveyPDF(w io.Writer, r SurveyReport) error {
 	subject := strings.TrimSuffix(strings.TrimSuffix(r.Title, "表"), "问卷")
-	s, err := newSheet(subject + "结果报告")
-	if err != nil {
-		return fmt.Errorf("write a survey's report: %w", err)
-	}
-	s.drawTitle(subject, "结果报告")
-	s.drawFacts(textWidth, fact{"调查范围", r.Audience}, fact{"调查小区", r.Estates},
-		fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
-		fact{"应答与收回", fmt.Sprintf("应答 %d 户，收回 %d 份，应答率 %s", r.Base, r.Responses, r.Rate)},
-		fact{"录入情况", r.Entered}, fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
-	if r.Withheld != "" {
-		s.drawPlain(r.Withheld)
-	} else if r.Consent != nil {
-		s.drawSurveyConsent(r.Consent)
-	}
-	words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + provenanceText(r.From)
-	graded := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return !q.IsGraded })
-	rest := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return q.IsGraded })
-	belowGrades := 0.0
-	if len(rest) == 0 && r.Earlier == nil {
-		belowGrades = smallLead/2 + s.sealedHeight(words)
-	}
-	s.drawGrades(graded, belowGrades)
-	for len(rest) > 0 {
-		q, n, below := rest[0], 1, 0.0
-		for q.Matrix != "" && n < len(rest) && rest[n].Matrix == q.Matrix {
-			n++
+	return writeSheet(w, subject+"结果报告", func(s *sheet) {
+		s.drawTitle(subject, "结果报告")
+		s.drawFacts(fact{"调查范围", r.Audience}, fact{"调查小区", r.Estates},
+			fact{"调查时间", r.Period}, fact{"作答单位", r.Unit},
+			fact{"应答与收回", "应答 " + baseText(r.Base, r.Responses, r.Rate)},
+			fact{"录入情况", r.Entered}, fact{"手机作答", r.PhoneAnswers}, fact{"计算口径", r.Rule})
+		if r.Withheld != "" {
+			s.drawPlain(r.Withheld)
+		} else if r.Consent != nil {
+			s.drawSurveyConsent(r.Consent)
 		}
-		if n == len(rest) && r.Earlier == nil {
-			below = smallLead/2 + s.sealedHeight(words)
+		words := "各项占比以有效回答为基数，四舍五入保留两位小数；多选题和排序题各项占比之和可以超过 100%。" + provenanceText(r.From)
+		graded := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return !q.IsGraded })
+		rest := slices.DeleteFunc(slices.Clone(r.Questions), func(q SurveyQuestion) bool { return q.IsGraded })
+		belowGrades := 0.0
+		if len(rest) == 0 && r.Earlier == nil {
+			belowGrades = smallLead/2 + s.sealedHeight(words)
 		}
-		switch {
-		case q.Matrix != "":
-			s.drawMatrixFigures(rest[:n], below)
-		case q.Inline:
-			note := fmt.Sprintf("%s的，有 %d 份写了具体内容。", q.Condition, q.Valid)
-			s.keepTogether(s.noteHeight(note) + below)
-			s.drawNote(note)
-		default:
-			s.drawQuestionFigures(q, below)
+		s.drawGrades(graded, belowGrades)
+		for len(rest) > 0 {
+			q, n, below := rest[0], 1, 0.0
+			for q.Matrix != "" && n < len(rest) && rest[n].Matrix == q.Matrix {
+				n++
+			}
+			if n == len(rest) && r.Earlier == nil {
+				below = smallLead/2 + s.sealedHeight(words)
+			}
+			switch {
+			case q.Matrix != "":
+				s.drawMatrixFigures(rest[:n], below)
+			case q.Inline:
+				note := fmt.Sprintf("%s的，有 %d 份写了具体内容。", q.Condition, q.Valid)
+				s.keepTogether(s.noteHeight(note) + below)
+				s.drawNote(note)
+			default:
+				s.drawQuestionFigures(q, below)
+			}
+			rest = rest[n:]
 		}
-		rest = rest[n:]
-	}
-	if r.Earlier != nil {
-		s.drawRound(r, r.Earlier)
-	}
-	s.skipHeight(smallLead / 2)
-	s.endingSealed(words, r.From.Unit, dayText(quantity.DateOf(r.From.At)))
-	return s.writeFile(w)
+		if r.Earlier != nil {
+			s.drawRound(r, r.Earlier)
+		}
+		s.skipHeight(smallLead / 2)
+		s.endingSealed(words, r.From.Unit, dayText(quantity.DateOf(r.From.At)))
+	})
 }
 
 // drawMatrixFigures draws the statistics of a survey's matrix question as two tables: the count of each option, and
@@ -275,7 +261,7 @@ func (s *sheet) drawQuestionFigures(q SurveyQuestion, below float64) {
 	whole, end := s.headingHeight(q.Label)+s.noteHeight(said), below
 	for _, m := range q.Marks {
 		marks = append(marks, m.Name+"："+m.Value)
-		end += bodyLead * float64(len(s.newMeasure(bodySize, textWidth, 0).wrapText(s.printableText(m.Name+"："+m.Value))))
+		end += s.plainHeight(m.Name + "：" + m.Value)
 	}
 	for _, o := range q.Options {
 		whole += s.barHeight(o)
@@ -316,14 +302,10 @@ func (s *sheet) drawRound(now SurveyReport, e *SurveyRound) {
 }
 
 func signedPoints(h int64) string {
-	sign := "+"
-	switch {
-	case h == 0:
-		sign = ""
-	case h < 0:
-		sign, h = "-", -h
+	if h > 0 {
+		return "+" + pointsText(h)
 	}
-	return fmt.Sprintf("%s%d.%02d", sign, h/100, h%100)
+	return pointsText(h)
 }
 
 func baseText(base, responses int64, rate string) string {
@@ -331,8 +313,8 @@ func baseText(base, responses int64, rate string) string {
 }
 
 func (e *SurveyRound) writeSheet(b *book, now SurveyReport) {
-	t := b.newSheet("两轮比较", field{"题号", 12}, field{"题目", 40}, field{"指标或选项", 30}, field{"上一轮", 12}, field{"本轮", 12},
-		field{"变化（百分点或分）", 18}, field{"上一轮有效", 12}, field{"本轮有效", 12})
+	t := b.newSheet("两轮比较", Head{"题号", 12}, Head{"题目", 40}, Head{"指标或选项", 30}, Head{"上一轮", 12}, Head{"本轮", 12},
+		Head{"变化（百分点或分）", 18}, Head{"上一轮有效", 12}, Head{"本轮有效", 12})
 	t.addRow("", e.Title+"（"+e.Period+"）", "上一轮应答", baseText(e.Base, e.Responses, e.Rate), "", "", "", "")
 	t.addRow("", now.Title+"（"+now.Period+"）", "本轮应答", "", baseText(now.Base, now.Responses, now.Rate), "", "", "")
 	if e.Rule != "" || e.Few {

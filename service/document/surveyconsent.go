@@ -17,23 +17,14 @@ type SurveyConsentPlace struct {
 	IsHidden                    bool
 }
 
-// consentShare formats part/whole as a percentage. It rounds down, so that a share below two thirds never appears to
-// reach two thirds.
-func consentShare(part, whole int64) string {
-	if whole == 0 {
-		return "—"
-	}
-	return shareText(part * 10_000 / whole)
-}
-
 func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
 	t := table{columns: []column{{"范围", 2, flushLeft}, {"应答户数", 1, centred}, {"参与户数", 1, centred},
 		{"占应答", 1, centred}, {"同意户数", 1, centred}, {"占参与", 1, centred}, {"结论", 2, flushLeft}}}
 	for _, p := range c.Places {
 		counts := []string{"—", "—", "—", "—"}
 		if !p.IsHidden {
-			counts = []string{fmt.Sprint(p.Participating), consentShare(p.Participating, p.Homes),
-				fmt.Sprint(p.Agree), consentShare(p.Agree, p.Participating)}
+			counts = []string{fmt.Sprint(p.Participating), percentText(p.Participating, p.Homes),
+				fmt.Sprint(p.Agree), percentText(p.Agree, p.Participating)}
 		}
 		row := append([]string{p.Label, fmt.Sprint(p.Homes)}, counts...)
 		t.rows = append(t.rows, append(row, p.Verdict))
@@ -41,13 +32,11 @@ func (s *sheet) drawSurveyConsent(c *SurveyConsent) {
 	s.needHeight(bodyLead + tableStart)
 	s.drawPlain("改造意愿（比例只舍不入）：") // Not a heading: numbered headings are reserved for the questions.
 	s.drawTable(t.withoutEmptyColumns())
-	for _, note := range c.Notes {
-		s.drawNote(note)
-	}
+	s.notes(c.Notes)
 }
 
 func (c *SurveyConsent) writeSheet(b *book) {
-	t := b.newSheet("改造意愿", field{"范围", 40}, field{"应答户数", 10}, field{"参与户数", 10}, field{"同意户数", 10}, field{"结论", 24})
+	t := b.newSheet("改造意愿", Head{"范围", 40}, Head{"应答户数", 10}, Head{"参与户数", 10}, Head{"同意户数", 10}, Head{"结论", 24})
 	for _, p := range c.Places {
 		if p.IsHidden {
 			t.addRow(p.Label, p.Homes, "", "", p.Verdict)

@@ -10,7 +10,7 @@ type surface interface {
 	drawParagraph(text string)
 	drawPlain(text string)
 	drawNote(text string)
-	drawFacts(width float64, facts ...fact)
+	drawFacts(facts ...fact)
 	drawTable(t table)
 	needHeight(height float64)
 	skipHeight(height float64)
@@ -75,7 +75,7 @@ func (t *transcript) drawHeading(text string) {
 	t.addBlock("heading", chineseNumeral(t.section)+"、"+text)
 }
 
-func (t *transcript) drawFacts(_ float64, facts ...fact) {
+func (t *transcript) drawFacts(facts ...fact) {
 	for _, f := range facts {
 		if f.value != "" {
 			t.drawPlain(f.name + "：" + f.value)
@@ -84,12 +84,8 @@ func (t *transcript) drawFacts(_ float64, facts ...fact) {
 }
 
 func (t *transcript) drawTable(of table) {
-	block := TextBlock{Style: "table", Rows: of.rows}
-	for _, c := range of.columns {
-		block.Columns = append(block.Columns, c.head)
-	}
 	if len(of.rows) > 0 {
-		t.blocks = append(t.blocks, block)
+		t.blocks = append(t.blocks, TextBlock{Style: "table", Columns: of.listHeads(), Rows: of.rows})
 	}
 }
 

@@ -151,32 +151,29 @@ func (r *Result) describeRoll() string {
 //
 // Law: Civil Code art. 165.
 func AuthorisationForm(w io.Writer, r Result) error {
-	s, err := newSheet("授权委托书")
-	if err != nil {
-		return fmt.Errorf("prepare a power of attorney: %w", err)
-	}
-	about, what := r.paperName("")
-	matter := "“" + about + what + "”"
-	instruction := "☐ 只投：☐同意　☐不同意　☐弃权"
-	if r.isAssembly() || r.Selection != nil {
-		instruction = "☐ 按委托人另附的书面意见投票"
-	}
-	s.drawTitle("授权委托书")
-	s.drawPlain(r.Convener + "：")
-	s.drawParagraph("委托人是下列房屋的产权人，现委托下列代理人，在" + matter + "中代为投票。")
-	s.drawTable(table{
-		columns: []column{{"", 2, centred}, {"姓名（名称）", 3, flushLeft}, {"证件号码", 5, flushLeft}, {"手机号", 3, flushLeft}},
-		rows:    [][]string{{"委托人\n", "", "", ""}, {"代理人\n", "", "", ""}},
+	return writeSheet(w, "授权委托书", func(s *sheet) {
+		about, what := r.paperName("")
+		matter := "“" + about + what + "”"
+		instruction := "☐ 只投：☐同意　☐不同意　☐弃权"
+		if r.isAssembly() || r.Selection != nil {
+			instruction = "☐ 按委托人另附的书面意见投票"
+		}
+		s.drawTitle("授权委托书")
+		s.drawPlain(r.Convener + "：")
+		s.drawParagraph("委托人是下列房屋的产权人，现委托下列代理人，在" + matter + "中代为投票。")
+		s.drawTable(table{
+			columns: []column{{"", 2, centred}, {"姓名（名称）", 3, flushLeft}, {"证件号码", 5, flushLeft}, {"手机号", 3, flushLeft}},
+			rows:    [][]string{{"委托人\n", "", "", ""}, {"代理人\n", "", "", ""}},
+		})
+		s.drawFacts(
+			fact{"房屋", r.Scope + "＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"},
+			fact{"代理事项", matter},
+			fact{"代理权限", "☐ 按代理人的判断投票　　" + instruction},
+			fact{"代理期限", "自签署之日起至" + instantText(r.Period.Closes) + "止，另定的：＿＿＿＿＿＿＿＿"})
+		s.skipHeight(bodyLead / 2)
+		s.drawNote("代理人须为完全民事行为能力人，不得转委托；社区、街道的工作人员和本小区物业服务企业的人员不得担任代理人；一名代理人至多代理的委托人数以召集人的规定为准。委托人自己的投票总是优先，委托在使用以前可以撤销。")
+		s.drawLastNotes(3*signatureLead+bodyLead, "请附委托人、代理人身份证件的复印件或者照片。所填信息仅用于本次表决的身份核实、计票与存档。")
+		s.drawSignatures(fact{"委托人（签名或盖章）", ""}, fact{"代理人（签名）", ""}, fact{"见证人（选填）", ""})
+		s.drawPlain("签署日期：＿＿＿＿年＿＿月＿＿日")
 	})
-	s.drawFacts(textWidth,
-		fact{"房屋", r.Scope + "＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿＿"},
-		fact{"代理事项", matter},
-		fact{"代理权限", "☐ 按代理人的判断投票　　" + instruction},
-		fact{"代理期限", "自签署之日起至" + instantText(r.Period.Closes) + "止，另定的：＿＿＿＿＿＿＿＿"})
-	s.skipHeight(bodyLead / 2)
-	s.drawNote("代理人须为完全民事行为能力人，不得转委托；社区、街道的工作人员和本小区物业服务企业的人员不得担任代理人；一名代理人至多代理的委托人数以召集人的规定为准。委托人自己的投票总是优先，委托在使用以前可以撤销。")
-	s.drawLastNotes(3*signatureLead+bodyLead, "请附委托人、代理人身份证件的复印件或者照片。所填信息仅用于本次表决的身份核实、计票与存档。")
-	s.drawSignatures(fact{"委托人（签名或盖章）", ""}, fact{"代理人（签名）", ""}, fact{"见证人（选填）", ""})
-	s.drawPlain("签署日期：＿＿＿＿年＿＿月＿＿日")
-	return s.writeFile(w)
 }

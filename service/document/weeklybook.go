@@ -1,7 +1,6 @@
 package document
 
 import (
-	"errors"
 	"io"
 	"slices"
 	"strings"
@@ -54,14 +53,6 @@ func (s weeklySheet) write() {
 		s.writeAcrossColumns("说明", note)
 	}
 	s.finishSheet()
-}
-
-// merge merges a block of cells that starts at the zero-based column and ends in the last row written. The arguments
-// columns and rows are its width and height.
-func (s weeklySheet) merge(column, columns, rows int) {
-	from, errFrom := excelize.CoordinatesToCellName(column+1, s.row-rows+1)
-	to, errTo := excelize.CoordinatesToCellName(column+columns, s.row)
-	s.book.keepError(errors.Join(errFrom, errTo, s.stream.MergeCell(from, to)))
 }
 
 func (s weeklySheet) writeCaption() {

@@ -44,7 +44,7 @@ func (r Ratio) leastNumber(base int64) int64 {
 	if r.Den < 1 {
 		return 0
 	}
-	return vote.Fraction{Num: r.Num, Den: r.Den, Strict: r.Strict}.Least(base)
+	return vote.Fraction(r).Least(base)
 }
 
 var digits = []string{"", "一", "二", "三", "四", "五", "六", "七", "八", "九"}
@@ -78,7 +78,7 @@ func percentText(part, base int64) string {
 	if !ok {
 		return "—"
 	}
-	return fmt.Sprintf("%d.%02d%%", n/100, n%100)
+	return shareText(n)
 }
 
 // formatArea formats an area with its unit, ㎡, for use in a sentence.

@@ -39,27 +39,24 @@ const confidentialityNote = "本清单含住户信息，仅供入户和办理时
 
 // WriteWorklist writes the list of today's tasks (今日待办清单) as an A4 PDF. Each building starts a new page.
 func WriteWorklist(w io.Writer, l Worklist) error {
-	s, err := newSheet(l.Estate + "今日待办清单")
-	if err != nil {
-		return err
-	}
-	if len(l.Buildings) == 0 {
-		s.drawTitle(l.Estate, "今日待办清单")
-		s.drawProvenance(l.From)
-		s.drawPlain("没有待办事项。")
-	}
-	for _, b := range l.Buildings {
-		s.beginPage()
-		s.beginSubdocument(l.Estate + b.Label + "今日待办清单")
-		s.drawTitle(l.Estate+b.Label, "今日待办清单")
-		s.drawNote(confidentialityNote)
-		s.drawProvenance(l.From)
-		for _, p := range b.Parts {
-			s.drawHeading(p.Title)
-			s.drawTable(p.toTable())
+	return writeSheet(w, l.Estate+"今日待办清单", func(s *sheet) {
+		if len(l.Buildings) == 0 {
+			s.drawTitle(l.Estate, "今日待办清单")
+			s.drawProvenance(l.From)
+			s.drawPlain("没有待办事项。")
 		}
-	}
-	return s.writeFile(w)
+		for _, b := range l.Buildings {
+			s.beginPage()
+			s.beginSubdocument(l.Estate + b.Label + "今日待办清单")
+			s.drawTitle(l.Estate+b.Label, "今日待办清单")
+			s.drawNote(confidentialityNote)
+			s.drawProvenance(l.From)
+			for _, p := range b.Parts {
+				s.drawHeading(p.Title)
+				s.drawTable(p.toTable())
+			}
+		}
+	})
 }
 
 func (p WorkPart) toTable() table {

@@ -67,7 +67,7 @@ func (r *sheetReader) readTypedLimits(q *opinion.Question, p *questionPlace) {
 	location := cellLocation(p.sheet, p.at[labelColumn][0], p.row)
 	limits := typedLimit.FindAllStringSubmatch(q.Label, -1)
 	if len(limits) == 0 && q.Most == 0 && otherLimit.MatchString(q.Label) {
-		r.warn(location, "题目似乎限定了项数，但“"+heads[mostColumn].Head+"”一栏没有填，居民可以全选")
+		r.warn(location, "题目似乎限定了项数，但“"+heads[mostColumn].Name+"”一栏没有填，居民可以全选")
 	}
 	for _, limit := range limits {
 		bound := &q.Most

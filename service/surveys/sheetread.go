@@ -74,7 +74,7 @@ func (r *sheetReader) completeQuestions() {
 var questionnaires = func() workbook.List[column] {
 	list := workbook.List[column]{Headings: map[column][]string{}, Needed: [][]column{{typeColumn}, {labelColumn}}}
 	for c := range columns {
-		name, _ := workbook.NormalizeHeading(heads[c].Head)
+		name, _ := workbook.NormalizeHeading(heads[c].Name)
 		list.Headings[c] = []string{name}
 	}
 	list.Guess = guessColumn
@@ -329,7 +329,7 @@ func (r *sheetReader) addFault(p questionPlace, row int, c column, message strin
 	if at := p.at[c]; len(at) > 0 {
 		i = at[0]
 	} else {
-		message = fmt.Sprintf("%s：%s", heads[c].Head, message)
+		message = fmt.Sprintf("%s：%s", heads[c].Name, message)
 	}
 	r.addFinding(cellLocation(p.sheet, i, row), message)
 }

@@ -68,7 +68,7 @@ func (r *sheetReader) checkCell(row *workbook.Record[column], c column, i int) {
 		r.addFinding(location, "公式出错或文字无法读取，请重新填写")
 	case cell.Text == "":
 	case c != optionColumn && cell.Text != row.Cell(c).Text:
-		r.warn(location, "已经有一列“"+heads[c].Head+"”，"+quoteCell(cell.TypedText())+"没有导入")
+		r.warn(location, "已经有一列“"+heads[c].Name+"”，"+quoteCell(cell.TypedText())+"没有导入")
 	case cell.Strike == workbook.Struck:
 		r.warn(location, quoteCell(cell.TypedText())+"划了删除线，仍然导入了；不需要的请删去")
 	}
@@ -85,7 +85,7 @@ func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 			continue
 		}
 		r.warn(cellLocation(row.Sheet, row.Column(c), row.Number),
-			heads[c].Head+"应填在题目的第一行，"+quoteCell(text)+"没有导入")
+			heads[c].Name+"应填在题目的第一行，"+quoteCell(text)+"没有导入")
 	}
 }
 

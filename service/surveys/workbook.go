@@ -49,17 +49,17 @@ const (
 	columns
 )
 
-var heads = [columns]document.QuestionnaireColumn{
-	sectionColumn: {Head: "分组", Width: 14}, codeColumn: {Head: "题号", Width: 14}, typeColumn: {Head: "题型", Width: 10},
-	labelColumn:    {Head: "题目", Width: 46},
-	requiredColumn: {Head: "必答", Width: 7}, optionCodeColumn: {Head: "选项编码", Width: 16},
-	optionColumn: {Head: "选项", Width: 30},
-	leastColumn:  {Head: "最少选几项", Width: 11}, mostColumn: {Head: "最多选几项", Width: 11}, minColumn: {Head: "最小值", Width: 9},
-	maxColumn:  {Head: "最大值", Width: 9},
-	unitColumn: {Head: "单位", Width: 8}, ifColumn: {Head: "显示条件：题号", Width: 15}, equalsColumn: {Head: "显示条件：答案", Width: 15},
-	sensitiveColumn: {Head: "敏感信息", Width: 9}, wishColumn: {Head: "改造内容", Width: 9},
-	matrixColumn: {Head: "矩阵题干", Width: 30}, exclusiveColumn: {Head: "排他选项", Width: 9},
-	consentColumn: {Head: "改造意愿题", Width: 11}, overallColumn: {Head: "总体评价题", Width: 11},
+var heads = [columns]document.Head{
+	sectionColumn: {Name: "分组", Width: 14}, codeColumn: {Name: "题号", Width: 14}, typeColumn: {Name: "题型", Width: 10},
+	labelColumn:    {Name: "题目", Width: 46},
+	requiredColumn: {Name: "必答", Width: 7}, optionCodeColumn: {Name: "选项编码", Width: 16},
+	optionColumn: {Name: "选项", Width: 30},
+	leastColumn:  {Name: "最少选几项", Width: 11}, mostColumn: {Name: "最多选几项", Width: 11}, minColumn: {Name: "最小值", Width: 9},
+	maxColumn:  {Name: "最大值", Width: 9},
+	unitColumn: {Name: "单位", Width: 8}, ifColumn: {Name: "显示条件：题号", Width: 15}, equalsColumn: {Name: "显示条件：答案", Width: 15},
+	sensitiveColumn: {Name: "敏感信息", Width: 9}, wishColumn: {Name: "改造内容", Width: 9},
+	matrixColumn: {Name: "矩阵题干", Width: 30}, exclusiveColumn: {Name: "排他选项", Width: 9},
+	consentColumn: {Name: "改造意愿题", Width: 11}, overallColumn: {Name: "总体评价题", Width: 11},
 }
 
 var typeWords = []struct {

@@ -121,7 +121,7 @@ func edited(t *testing.T, rows ...[]string) []byte {
 	var file bytes.Buffer
 	used := []column{sectionColumn, codeColumn, typeColumn, labelColumn, requiredColumn, optionCodeColumn, optionColumn,
 		leastColumn, minColumn, ifColumn, equalsColumn}
-	some := make([]document.QuestionnaireColumn, 0, len(used))
+	some := make([]document.Head, 0, len(used))
 	for _, c := range used {
 		some = append(some, heads[c])
 	}
