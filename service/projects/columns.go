@@ -161,10 +161,8 @@ var (
 // vote they show only that it is running.
 var consentColumns = slices.Concat(
 	[]column{
-		{"入户调查户数", nil, 10,
-			func(v *View) any { return v.showConsents(func(c *Consents) any { return askedCount(c.Survey) }) }, nil},
-		{"入户调查答复", nil, 10,
-			func(v *View) any { return v.showConsents(func(c *Consents) any { return answeredCount(c.Survey) }) }, nil},
+		surveyColumn("入户调查户数", func(e *surveys.EstateSurvey) int64 { return e.Homes }),
+		surveyColumn("入户调查答复", func(e *surveys.EstateSurvey) int64 { return e.Answered }),
 	},
 	agreementColumns("意愿调查", "户数", func(c *Consents) project.Consent { return c.Willing }),
 	agreementColumns("方案表决", "人数", func(c *Consents) project.Consent { return c.Scheme }),
@@ -179,12 +177,12 @@ var consentColumns = slices.Concat(
 )
 
 func rateColumn(head string, width float64, show func(*Rate) any) column {
-	return column{head, nil, width, func(v *View) any {
-		if v.Consents == nil || v.Consents.Satisfaction == nil {
+	return consentColumn(head, width, func(c *Consents) any {
+		if c.Satisfaction == nil {
 			return ""
 		}
-		return show(v.Consents.Satisfaction)
-	}, nil}
+		return show(c.Satisfaction)
+	})
 }
 
 func rateCell(r *Rate) any {
@@ -200,46 +198,38 @@ func rateCell(r *Rate) any {
 	return quantity.Fen(*percent)
 }
 
-// showConsents computes a project ledger cell from the project's vote and survey results, using the function show. It
-// returns "" if those results were not loaded.
-func (v *View) showConsents(show func(*Consents) any) any {
-	if v.Consents == nil {
-		return ""
-	}
-	return show(v.Consents)
+// consentColumn returns a read-only column that is empty unless the project's vote and survey results are loaded.
+func consentColumn(head string, width float64, show func(*Consents) any) column {
+	return column{head, nil, width, func(v *View) any {
+		if v.Consents == nil {
+			return ""
+		}
+		return show(v.Consents)
+	}, nil}
 }
 
-func askedCount(e *surveys.EstateSurvey) any {
-	if e == nil {
-		return ""
-	}
-	return e.Homes
-}
-
-func answeredCount(e *surveys.EstateSurvey) any {
-	if e == nil {
-		return ""
-	}
-	return e.Answered
+func surveyColumn(head string, count func(*surveys.EstateSurvey) int64) column {
+	return consentColumn(head, 10, func(c *Consents) any {
+		if c.Survey == nil {
+			return ""
+		}
+		return count(c.Survey)
+	})
 }
 
 func agreementColumns(name, unit string, of func(*Consents) project.Consent) []column {
-	one := func(head string, show func(project.Consent) any) column {
-		return column{head, nil, 10,
-			func(v *View) any { return v.showConsents(func(c *Consents) any { return show(of(c)) }) }, nil}
-	}
-	counted := func(heads func(project.Consent) int64) func(project.Consent) any {
-		return func(c project.Consent) any {
-			if !c.HasCount() {
+	counted := func(head string, heads func(project.Consent) int64) column {
+		return consentColumn(head, 10, func(c *Consents) any {
+			if !of(c).HasCount() {
 				return ""
 			}
-			return heads(c)
-		}
+			return heads(of(c))
+		})
 	}
 	return []column{
-		one(name+"结果", func(c project.Consent) any { return c.DescribeOutcome() }),
-		one(name+"参与"+unit, counted(func(c project.Consent) int64 { return c.Participating })),
-		one(name+"同意"+unit, counted(func(c project.Consent) int64 { return c.Agree })),
+		consentColumn(name+"结果", 10, func(c *Consents) any { return of(c).DescribeOutcome() }),
+		counted(name+"参与"+unit, func(c project.Consent) int64 { return c.Participating }),
+		counted(name+"同意"+unit, func(c project.Consent) int64 { return c.Agree }),
 	}
 }
 

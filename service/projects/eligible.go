@@ -24,14 +24,14 @@ import (
 
 // Candidate is an estate with its eligibility for renewal under the policy (改造对象).
 type Candidate struct {
-	ID, Name, AreaCode, Community string
-	BuiltYear                     *int
-	Homes                         int64
-	Cases                         int64 // number of the past year's cases that count as evidence of strong complaints
-	Project                       string
-	BuiltUntil                    int             `gorm:"-"` // the latest year of construction that is eligible
-	Verdict                       project.Verdict `gorm:"-"`
-	Points                        []Evidence      `gorm:"-"`
+	ID, Name, Community string
+	BuiltYear           *int
+	Homes               int64
+	Cases               int64 // number of the past year's cases that count as evidence of strong complaints
+	Project             string
+	BuiltUntil          int             `gorm:"-"` // the latest year of construction that is eligible
+	Verdict             project.Verdict `gorm:"-"`
+	Points              []Evidence      `gorm:"-"`
 }
 
 // Missing returns the eligibility conditions that the estate does not meet, or that nobody has checked.
@@ -58,7 +58,7 @@ type Evidence struct {
 }
 
 const (
-	candidates = `SELECT e.id, e.name, e.area_code, e.built_year, COALESCE(a.name, '') AS community,
+	candidates = `SELECT e.id, e.name, e.built_year, COALESCE(a.name, '') AS community,
 ` + complaints.SupportingCases + ` AS cases,
 COALESCE((SELECT MAX(r.number) FROM projects r WHERE r.estate_id = e.id AND r.stopped_on = ''), '') AS project
 FROM estates e LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id IN ?`

@@ -40,6 +40,11 @@ type Entry struct {
 	Shared *Budget // the shared budget of the project's zone (片区); nil leaves it unchanged
 }
 
+// hasOverrides reports whether the entry replaces any of the registry's values.
+func (e *Entry) hasOverrides() bool {
+	return e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
+}
+
 // Create opens a renewal project for an estate (立项). If e has no project number, the project gets the next number of
 // its batch year. If e lists neither work items nor planned funding, it is filled in from the estate's approved renewal
 // schemes (see fillFromSchemes).
@@ -76,8 +81,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 		}
 	}
 	if e.Name == "" {
-		name := []rune(fmt.Sprint(of.Name, e.BatchYear, nameEnding))
-		e.Name = string(name[:min(len(name), longestName)])
+		e.Name = store.Truncate(fmt.Sprint(of.Name, e.BatchYear, nameEnding), longestName)
 	}
 	e.ID, e.AreaCode, e.CreatedBy, e.CreatedAt, e.UpdatedAt = store.NewID(), of.AreaCode, caller.ID, s.Now(), s.Now()
 	row := e.Project
@@ -304,7 +308,6 @@ const (
 // checkEntry validates a project entry. It assumes that text lengths and number ranges have already been checked.
 func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 	year := s.Now().In(quantity.Shanghai).Year()
-	overrides := e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
 	switch {
 	case e.BatchYear < firstBatch || e.BatchYear > year+mostYears:
 		return fault.InvalidField("body.batch_year", "批次年份不对")
@@ -314,7 +317,7 @@ func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
 		return fault.InvalidField("body.longitude", "经度和纬度应一并填写，为我国境内的位置（GCJ-02），经度在前")
 	case e.Zone == "" && e.Shared != nil && !e.Shared.isEmpty():
 		return fault.InvalidField("body.zone", "有共用投资的，请填写片区名称")
-	case overrides && e.OverrideReason == "":
+	case e.hasOverrides() && e.OverrideReason == "":
 		return fault.InvalidField("body.override_reason", "与房屋档案不同的，请写明理由")
 	}
 	if e.ContractorPhone != "" {

@@ -281,8 +281,7 @@ func (l *loader) readEntry(r *ledgerRow) (*Entry, bool) {
 	if works := l.findWorks(r); len(works) > 0 {
 		e.Works = works
 	}
-	overridden := e.BuiltYear != nil || e.Buildings != nil || e.Units != nil || e.Households != nil || e.Area != nil
-	if overridden && e.OverrideReason == "" {
+	if e.hasOverrides() && e.OverrideReason == "" {
 		e.OverrideReason = "按原项目台账"
 	}
 	return e, sound
@@ -361,12 +360,8 @@ func columnAt(location string) string {
 func copyEntry(e *Entry) Entry {
 	out := *e
 	out.Money, out.Dates = map[model.InvestedSource]quantity.Fen{}, map[model.Milestone]model.ProjectDate{}
-	for k, v := range e.Money {
-		out.Money[k] = v
-	}
-	for k, v := range e.Dates {
-		out.Dates[k] = v
-	}
+	maps.Copy(out.Money, e.Money)
+	maps.Copy(out.Dates, e.Dates)
 	out.Works = slices.Clone(e.Works)
 	out.Shared = new(cmp.Or(e.Shared, &Budget{}).clone())
 	return out
@@ -379,11 +374,7 @@ func sameEntry(a, b *Entry) bool {
 
 func plainOf(e *Entry) Entry {
 	out := copyEntry(e)
-	for k, v := range out.Money {
-		if v == 0 {
-			delete(out.Money, k)
-		}
-	}
+	maps.DeleteFunc(out.Money, func(_ model.InvestedSource, fen quantity.Fen) bool { return fen == 0 })
 	for k, d := range out.Dates {
 		if out.Dates[k] = (model.ProjectDate{Planned: d.Planned, Actual: d.Actual}); d.Planned == "" && d.Actual == "" {
 			delete(out.Dates, k)

@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/project"
 )
 
 // newReading returns the ledger's values of a project as a reading without a date.
@@ -37,8 +36,8 @@ func storeReading(tx *gorm.DB, r model.ProjectReading, on quantity.Date) error {
 // findFirstDay returns the day from which the values count with which a project is entered. Those of finished works
 // count from their end. Those of running works also count for the month before, which is reported at that time.
 func findFirstDay(dates map[model.Milestone]model.ProjectDate, enteredOn quantity.Date) quantity.Date {
-	finishedOn := project.Earliest(dates[model.Finished].Actual, dates[model.Accepted].Actual)
-	first := project.Earliest(enteredOn, finishedOn)
+	finishedOn := quantity.Earliest(dates[model.Finished].Actual, dates[model.Accepted].Actual)
+	first := quantity.Earliest(enteredOn, finishedOn)
 	if startedOn := dates[model.Started].Actual; startedOn != "" {
 		lastMonthsEnd := (enteredOn[:8] + "01").AddDays(-1)
 		first = min(first, max(startedOn, lastMonthsEnd))
@@ -67,7 +66,7 @@ func (s *Service) recordZone(tx *gorm.DB, key zoneKey, shared Budget, firstDay q
 	r := model.ZoneReading{StreetCode: key.StreetCode, Zone: key.Zone, OnDate: quantity.DateOf(s.Now()),
 		Total: shared.Total, Paid: shared.Paid}
 	if earlier == 0 {
-		r.OnDate = project.Earliest(firstDay, r.OnDate)
+		r.OnDate = quantity.Earliest(firstDay, r.OnDate)
 	}
 	return wrapError(tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error, "record the budget of a zone")
 }

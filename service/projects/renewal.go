@@ -83,7 +83,7 @@ func FindRenewal(verdict project.Verdict, courses []Course, day quantity.Date) p
 			r.Entered = true
 		}
 		if c.RenewedOn() <= day {
-			r.RenewedOn = project.Earliest(r.RenewedOn, c.RenewedOn())
+			r.RenewedOn = quantity.Earliest(r.RenewedOn, c.RenewedOn())
 		}
 	}
 	return r

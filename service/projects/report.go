@@ -99,26 +99,18 @@ func wrapError(err error, doing string) error {
 	return fmt.Errorf("%s: %w", doing, err)
 }
 
-// requirePart runs a COUNT query for a record of a project, and returns fault.ErrNotFound if the count is 0.
-func (s *Service) requirePart(ctx context.Context, query string, args ...any) error {
-	var n int
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find a part of a project: %w", err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
-}
-
 // CheckReport returns fault.ErrNotFound unless the progress report belongs to the project.
 func (s *Service) CheckReport(ctx context.Context, projectID, id string) error {
-	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_reports WHERE project_id = ? AND id = ?", projectID, id)
+	const query = "SELECT id FROM project_reports WHERE project_id = ? AND id = ?"
+	_, err := store.One[model.ProjectReport](s.DB.Read(ctx), "report "+id, query, projectID, id)
+	return err
 }
 
 // CheckProblem returns fault.ErrNotFound unless the problem belongs to the project.
 func (s *Service) CheckProblem(ctx context.Context, projectID, id string) error {
-	return s.requirePart(ctx, "SELECT COUNT(*) FROM project_problems WHERE project_id = ? AND id = ?", projectID, id)
+	const query = "SELECT id FROM project_problems WHERE project_id = ? AND id = ?"
+	_, err := store.One[model.ProjectProblem](s.DB.Read(ctx), "problem "+id, query, projectID, id)
+	return err
 }
 
 // CheckPaper returns an error if the document does not belong to the project, and ErrPaperConfidential if the caller

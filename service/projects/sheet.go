@@ -219,13 +219,7 @@ func headFinding(sheet string, row, at int, heading, code, message string) workb
 }
 
 // cellText trims a cell's text and removes the apostrophe that document.SafeText adds on export.
-func cellText(text string) string {
-	text = strings.TrimSpace(text)
-	if inner, guarded := strings.CutPrefix(text, "'"); guarded && document.SafeText(inner) == text {
-		return inner
-	}
-	return text
-}
+func cellText(text string) string { return document.PlainText(strings.TrimSpace(text)) }
 
 var worksHeads = []string{numberHead, "类别", "内容", "单位", "数量", "完成"}
 

@@ -98,7 +98,7 @@ type ledgerLine struct {
 	areWorksUnknown bool          // the quantities were first entered after that day
 }
 
-func (l *ledgerLine) finishedOn() quantity.Date { return project.Earliest(l.Finished, l.Accepted) }
+func (l *ledgerLine) finishedOn() quantity.Date { return quantity.Earliest(l.Finished, l.Accepted) }
 
 func (l *ledgerLine) getPaid() int { return *cmp.Or(l.Paid, new(0)) }
 

@@ -3,7 +3,6 @@ package projects
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -75,10 +74,7 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		if _, err := s.lockProject(tx, p.ID); err != nil {
-			return nil, err
-		}
-		v, err := s.readView(tx, p.ID)
+		v, err := s.lockView(tx, p.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -109,18 +105,14 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 		if row.PassReason != "" {
 			verb = "pass_" + string(step)
 		}
-		return v, errors.Join(s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason),
-			figurelog.Record(tx, figurelog.Estate, p.EstateID), s.rereadProject(tx, v))
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason); err != nil {
+			return nil, err
+		}
+		if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
+			return nil, err
+		}
+		return s.readView(tx, p.ID)
 	})
-}
-
-// rereadProject reloads v from the database.
-func (s *Service) rereadProject(tx *gorm.DB, v *View) error {
-	now, err := s.readView(tx, v.ID)
-	if err == nil {
-		*v = *now
-	}
-	return err
 }
 
 // refusePass returns ErrPassByCounty unless the caller is the county, which alone may waive a step's conditions (放行).

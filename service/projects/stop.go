@@ -56,10 +56,7 @@ func (v *View) StatusWords() string {
 
 // PrepareStop locks a project and checks that it can be terminated on the date given in r.
 func (s *Service) PrepareStop(r *endings.Run) error {
-	if _, err := s.lockProject(r.Tx, r.SubjectID); err != nil {
-		return err
-	}
-	v, err := s.readView(r.Tx, r.SubjectID)
+	v, err := s.lockView(r.Tx, r.SubjectID)
 	if err != nil {
 		return err
 	}

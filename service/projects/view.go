@@ -50,14 +50,10 @@ type Register struct {
 // entered on the project takes precedence over the value from the registry of homes.
 func (v *View) EffectiveRegister() Register {
 	r := v.Register
-	if v.BuiltYear != nil {
-		r.BuiltYear = v.BuiltYear
-	}
-	for set, to := range map[*int]*int{v.Buildings: &r.Buildings, v.Units: &r.Units, v.Households: &r.Households} {
-		if set != nil {
-			*to = *set
-		}
-	}
+	r.BuiltYear = cmp.Or(v.BuiltYear, r.BuiltYear)
+	r.Buildings = *cmp.Or(v.Buildings, &r.Buildings)
+	r.Units = *cmp.Or(v.Units, &r.Units)
+	r.Households = *cmp.Or(v.Households, &r.Households)
 	if v.Area != nil {
 		r.Area = *v.Area
 		r.WithoutArea = 0

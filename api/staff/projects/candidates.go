@@ -133,12 +133,10 @@ func (h *handlers) recordFindings(ctx context.Context, estate *model.Estate, in 
 }) (*api.Body[candidateBody], error) {
 	found := make([]projects.NewFinding, 0, len(in.Body.Findings))
 	for _, f := range in.Body.Findings {
-		answer := f.Answer
 		if f.Answer == "unknown" {
-			answer = project.Unknown
+			f.Answer = project.Unknown
 		}
-		found = append(found, projects.NewFinding{Aspect: f.Aspect, Answer: answer, Words: f.Words,
-			Files: f.Files})
+		found = append(found, projects.NewFinding(f))
 	}
 	return answerWithCandidate(h.Projects.RecordFindings(ctx, api.Caller(ctx), estate, found))
 }

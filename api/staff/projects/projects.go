@@ -98,36 +98,36 @@ func (h *handlers) projectStep(ctx context.Context, caller model.Caller, param a
 
 // ProjectTerms holds the editable fields of a project in the project ledger (项目台账).
 type ProjectTerms struct {
-	Number            string                               `json:"number,omitempty" maxLength:"32" doc:"the project number; if omitted, a new project gets the next number of its batch, and an existing project keeps its number"`
-	BatchYear         int                                  `json:"batch_year" minimum:"1990" maximum:"2100"`
-	Name              string                               `json:"name,omitempty" maxLength:"100"`
-	Address           string                               `json:"address,omitempty" maxLength:"200"`
-	BuiltYear         *int                                 `json:"built_year,omitempty" doc:"the year of completion. built_year, buildings, units, households and area_m2 follow the registry if omitted; setting any of them requires override_reason"`
-	Buildings         *int                                 `json:"buildings,omitempty" minimum:"0" maximum:"100000"`
-	Units             *int                                 `json:"units,omitempty" minimum:"0" maximum:"100000"`
-	Households        *int                                 `json:"households,omitempty" minimum:"0" maximum:"1000000"`
-	Area              *api.Area                            `json:"area_m2,omitempty"`
-	Longitude         *api.Degree                          `json:"longitude,omitempty" doc:"the longitude in GCJ-02; send both longitude and latitude, or neither"`
-	Latitude          *api.Degree                          `json:"latitude,omitempty"`
-	OverrideReason    string                               `json:"override_reason,omitempty" maxLength:"500"`
-	Nature            model.Nature                         `json:"nature,omitempty" enum:"@nature"`
-	OriginalUnit      string                               `json:"original_unit,omitempty" maxLength:"100"`
-	HasFund           *bool                                `json:"has_maintenance_fund,omitempty"`
-	ManagedBefore     string                               `json:"managed_before,omitempty" maxLength:"100"`
-	ManagedAfter      string                               `json:"managed_after,omitempty" maxLength:"100"`
-	Works             []projectbody.WorkBody               `json:"works,omitempty" maxItems:"200"`
-	Total             quantity.Fen                         `json:"total_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the total investment (总投资)"`
-	Money             map[string]quantity.Fen              `json:"money_fen,omitempty" doc:"the planned amounts by source: central, province, city, county, bond, residents, unit, pipelines, society"`
-	Dates             map[string]projectbody.MilestoneBody `json:"dates,omitempty" doc:"the dates by milestone: set_up, approved, tendered, started, finished, accepted, handed_over"`
-	ResponsibleUnit   string                               `json:"responsible_unit,omitempty" maxLength:"100"`
-	ResponsiblePerson string                               `json:"responsible_person,omitempty" maxLength:"50"`
-	Party             string                               `json:"party,omitempty" maxLength:"32" doc:"the code of the department that carries out the project (代建单位), such as construction_group"`
-	Contractor        string                               `json:"contractor,omitempty" maxLength:"100"`
-	ContractorPhone   *string                              `json:"contractor_telephone,omitempty" maxLength:"40" doc:"the contractor's telephone number at the site, shown to residents; unchanged if omitted"`
-	Supervisor        string                               `json:"supervisor,omitempty" maxLength:"100"`
-	Designer          string                               `json:"designer,omitempty" maxLength:"100"`
-	WorksDone         *int                                 `json:"works_done_bp,omitempty" minimum:"0" maximum:"10000" doc:"the physical progress of the works (形象进度), in hundredths of a percent; unchanged if omitted"`
-	Paid              *int                                 `json:"paid_bp,omitempty" minimum:"0" maximum:"10000"`
+	Number            string                                `json:"number,omitempty" maxLength:"32" doc:"the project number; if omitted, a new project gets the next number of its batch, and an existing project keeps its number"`
+	BatchYear         int                                   `json:"batch_year" minimum:"1990" maximum:"2100"`
+	Name              string                                `json:"name,omitempty" maxLength:"100"`
+	Address           string                                `json:"address,omitempty" maxLength:"200"`
+	BuiltYear         *int                                  `json:"built_year,omitempty" doc:"the year of completion. built_year, buildings, units, households and area_m2 follow the registry if omitted; setting any of them requires override_reason"`
+	Buildings         *int                                  `json:"buildings,omitempty" minimum:"0" maximum:"100000"`
+	Units             *int                                  `json:"units,omitempty" minimum:"0" maximum:"100000"`
+	Households        *int                                  `json:"households,omitempty" minimum:"0" maximum:"1000000"`
+	Area              *api.Area                             `json:"area_m2,omitempty"`
+	Longitude         *api.Degree                           `json:"longitude,omitempty" doc:"the longitude in GCJ-02; send both longitude and latitude, or neither"`
+	Latitude          *api.Degree                           `json:"latitude,omitempty"`
+	OverrideReason    string                                `json:"override_reason,omitempty" maxLength:"500"`
+	Nature            model.Nature                          `json:"nature,omitempty" enum:"@nature"`
+	OriginalUnit      string                                `json:"original_unit,omitempty" maxLength:"100"`
+	HasFund           *bool                                 `json:"has_maintenance_fund,omitempty"`
+	ManagedBefore     string                                `json:"managed_before,omitempty" maxLength:"100"`
+	ManagedAfter      string                                `json:"managed_after,omitempty" maxLength:"100"`
+	Works             []projectbody.WorkBody                `json:"works,omitempty" maxItems:"200"`
+	Total             quantity.Fen                          `json:"total_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the total investment (总投资)"`
+	Money             map[model.InvestedSource]quantity.Fen `json:"money_fen,omitempty" doc:"the planned amounts by source: central, province, city, county, bond, residents, unit, pipelines, society"`
+	Dates             map[string]projectbody.MilestoneBody  `json:"dates,omitempty" doc:"the dates by milestone: set_up, approved, tendered, started, finished, accepted, handed_over"`
+	ResponsibleUnit   string                                `json:"responsible_unit,omitempty" maxLength:"100"`
+	ResponsiblePerson string                                `json:"responsible_person,omitempty" maxLength:"50"`
+	Party             string                                `json:"party,omitempty" maxLength:"32" doc:"the code of the department that carries out the project (代建单位), such as construction_group"`
+	Contractor        string                                `json:"contractor,omitempty" maxLength:"100"`
+	ContractorPhone   *string                               `json:"contractor_telephone,omitempty" maxLength:"40" doc:"the contractor's telephone number at the site, shown to residents; unchanged if omitted"`
+	Supervisor        string                                `json:"supervisor,omitempty" maxLength:"100"`
+	Designer          string                                `json:"designer,omitempty" maxLength:"100"`
+	WorksDone         *int                                  `json:"works_done_bp,omitempty" minimum:"0" maximum:"10000" doc:"the physical progress of the works (形象进度), in hundredths of a percent; unchanged if omitted"`
+	Paid              *int                                  `json:"paid_bp,omitempty" minimum:"0" maximum:"10000"`
 
 	Zone       *string     `json:"zone,omitempty" maxLength:"100" doc:"the name of the zone (片区), whose projects may share a project number; unchanged if omitted"`
 	ZoneBudget *zoneBudget `json:"zone_budget,omitempty" doc:"the budget that the zone's projects share; unchanged if omitted"`
@@ -136,8 +136,8 @@ type ProjectTerms struct {
 // zoneBudget is the budget that the projects of a renewal zone (片区) share. It is not included in any project's own
 // total.
 type zoneBudget struct {
-	Total quantity.Fen            `json:"total_fen" minimum:"0" maximum:"1000000000000"`
-	Money map[string]quantity.Fen `json:"money_fen,omitempty"`
+	Total quantity.Fen                          `json:"total_fen" minimum:"0" maximum:"1000000000000"`
+	Money map[model.InvestedSource]quantity.Fen `json:"money_fen,omitempty"`
 }
 
 // toEntry converts the request to an entry of the project ledger (项目台账). p is the existing project, or a new one. It
@@ -151,16 +151,13 @@ func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 		ManagedBefore: b.ManagedBefore, ManagedAfter: b.ManagedAfter,
 		Total: b.Total, ResponsibleUnit: b.ResponsibleUnit, ResponsiblePerson: b.ResponsiblePerson,
 		Party: b.Party, Contractor: b.Contractor, Supervisor: b.Supervisor,
-		Designer: b.Designer, WorksDone: p.WorksDone, Paid: p.Paid, PaidGiven: p.PaidGiven,
-	}, Money: map[model.InvestedSource]quantity.Fen{}}
+		Designer: b.Designer, PaidGiven: p.PaidGiven,
+	}}
 	e.ContractorPhone = *cmp.Or(b.ContractorPhone, &p.ContractorPhone)
+	e.WorksDone = *cmp.Or(b.WorksDone, &p.WorksDone)
+	e.Paid = *cmp.Or(b.Paid, &p.Paid)
 	if b.HasFund != nil {
 		e.Fund = map[bool]model.FundState{true: model.HasFund, false: model.HasNoFund}[*b.HasFund]
-	}
-	for given, to := range map[*int]*int{b.WorksDone: &e.WorksDone, b.Paid: &e.Paid} {
-		if given != nil {
-			*to = *given
-		}
 	}
 	for _, w := range b.Works {
 		e.Works = append(e.Works, model.ProjectWork{Class: w.Class, Item: w.Item, Unit: w.Unit,
@@ -181,12 +178,12 @@ func (b *ProjectTerms) toEntry(p model.Project) (projects.Entry, error) {
 	return e, err
 }
 
-func moneyOf(given map[string]quantity.Fen) (map[model.InvestedSource]quantity.Fen, error) {
+func moneyOf(given map[model.InvestedSource]quantity.Fen) (map[model.InvestedSource]quantity.Fen, error) {
 	out := map[model.InvestedSource]quantity.Fen{}
 	var known []model.InvestedSource
 	for _, s := range model.InvestedSources {
 		known = append(known, s.Source)
-		if fen, there := given[string(s.Source)]; there {
+		if fen, there := given[s.Source]; there {
 			if fen < 0 || fen > quantity.MaxFen {
 				return nil, invalidField("body.money_fen."+string(s.Source), "金额不对")
 			}
@@ -222,62 +219,62 @@ func readMilestones(given map[string]projectbody.MilestoneBody) (map[model.Miles
 }
 
 type projectBody struct {
-	ID            string                               `json:"id"`
-	Number        string                               `json:"number"`
-	BatchYear     int                                  `json:"batch_year"`
-	EstateID      string                               `json:"estate_id"`
-	Estate        string                               `json:"estate"`
-	Community     string                               `json:"community"`
-	Name          string                               `json:"name"`
-	Address       string                               `json:"address"`
-	BuiltYear     *int                                 `json:"built_year" nullable:"true" doc:"the year of completion, taken from the registry unless the project overrides it"`
-	Buildings     int                                  `json:"buildings"`
-	Units         int                                  `json:"units"`
-	Households    int                                  `json:"households"`
-	Area          quantity.Area                        `json:"area_m2"`
-	Longitude     *api.Degree                          `json:"longitude,omitempty"`
-	Latitude      *api.Degree                          `json:"latitude,omitempty"`
-	Collections   []fundbody.CollectionBody            `json:"collections,omitempty" doc:"the published collections of the project's estate; returned when one project is read, except to a department's account"`
-	Overrides     []string                             `json:"overrides" doc:"the names of the fields whose values were set on the project instead of taken from the registry"`
-	Reason        string                               `json:"override_reason,omitempty"`
-	Nature        model.Nature                         `json:"nature,omitempty" enum:"@nature"`
-	OriginalUnit  string                               `json:"original_unit,omitempty"`
-	HasFund       *bool                                `json:"has_maintenance_fund" nullable:"true"`
-	ManagedBefore string                               `json:"managed_before,omitempty"`
-	ManagedAfter  string                               `json:"managed_after,omitempty"`
-	Works         []projectbody.WorkBody               `json:"works"`
-	Total         quantity.Fen                         `json:"total_fen"`
-	Money         map[string]quantity.Fen              `json:"money_fen" doc:"the planned amounts, by source"`
-	Groups        []moneyGroupBody                     `json:"money_groups" doc:"for each group of sources, the amount planned and the amount received according to the estate's ledger (收支台账)"`
-	SharedWith    []string                             `json:"received_shared_with" doc:"the project numbers of the estate's other projects; money received is recorded for the estate, and not divided among its projects"`
-	Dates         map[string]projectbody.MilestoneBody `json:"dates"`
-	Unit          string                               `json:"responsible_unit,omitempty"`
-	Person        string                               `json:"responsible_person,omitempty"`
-	Party         string                               `json:"party,omitempty"`
-	PartyName     string                               `json:"party_name,omitempty"`
-	Departments   []projects.Department                `json:"departments" doc:"the departments that the street has named to take part in the project (参与部门)"`
-	Contractor    string                               `json:"contractor,omitempty"`
-	SitePhone     string                               `json:"contractor_telephone,omitempty"`
-	Supervisor    string                               `json:"supervisor,omitempty"`
-	Designer      string                               `json:"designer,omitempty"`
-	WorksDone     int                                  `json:"works_done_bp"`
-	Paid          int                                  `json:"paid_bp"`
-	PaidGiven     bool                                 `json:"paid_given" doc:"whether paid_bp is known; false if it is 0 only because nobody has entered it"`
-	Result        model.AcceptanceResult               `json:"result,omitempty" enum:"@acceptance_result"`
-	Opinion       string                               `json:"opinion,omitempty"`
-	ReportedOn    quantity.Date                        `json:"reported_on,omitempty" format:"date"`
-	Receiver      string                               `json:"receiver,omitempty"`
-	Review        *projects.Review                     `json:"representatives,omitempty" doc:"the part that residents' representatives took in the acceptance (验收); omitted if unknown. Only in responses with a single project"`
-	Warranty      *project.Warranty                    `json:"warranty,omitempty"`
-	OpenProblems  int                                  `json:"open_problems"`
-	LateProblems  int                                  `json:"late_problems"`
-	Step          string                               `json:"step" enum:"@project_step," doc:"the project's current step; empty if all steps are completed"`
-	StoppedOn     quantity.Date                        `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
-	Passed        []passedBody                         `json:"passed_by_county" doc:"the steps whose conditions the county waived (放行), each with the reason and the unmet conditions"`
-	UpdatedAt     time.Time                            `json:"updated_at"`
-	Steps         []stepBody                           `json:"steps,omitempty" doc:"the project's steps; only in responses with a single project"`
-	Consents      *consentsBody                        `json:"consents,omitempty" doc:"the residents' willingness to renew and their consent to the scheme; only in responses with a single project"`
-	Allowed       []string                             `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
+	ID            string                                `json:"id"`
+	Number        string                                `json:"number"`
+	BatchYear     int                                   `json:"batch_year"`
+	EstateID      string                                `json:"estate_id"`
+	Estate        string                                `json:"estate"`
+	Community     string                                `json:"community"`
+	Name          string                                `json:"name"`
+	Address       string                                `json:"address"`
+	BuiltYear     *int                                  `json:"built_year" nullable:"true" doc:"the year of completion, taken from the registry unless the project overrides it"`
+	Buildings     int                                   `json:"buildings"`
+	Units         int                                   `json:"units"`
+	Households    int                                   `json:"households"`
+	Area          quantity.Area                         `json:"area_m2"`
+	Longitude     *api.Degree                           `json:"longitude,omitempty"`
+	Latitude      *api.Degree                           `json:"latitude,omitempty"`
+	Collections   []fundbody.CollectionBody             `json:"collections,omitempty" doc:"the published collections of the project's estate; returned when one project is read, except to a department's account"`
+	Overrides     []string                              `json:"overrides" doc:"the names of the fields whose values were set on the project instead of taken from the registry"`
+	Reason        string                                `json:"override_reason,omitempty"`
+	Nature        model.Nature                          `json:"nature,omitempty" enum:"@nature"`
+	OriginalUnit  string                                `json:"original_unit,omitempty"`
+	HasFund       *bool                                 `json:"has_maintenance_fund" nullable:"true"`
+	ManagedBefore string                                `json:"managed_before,omitempty"`
+	ManagedAfter  string                                `json:"managed_after,omitempty"`
+	Works         []projectbody.WorkBody                `json:"works"`
+	Total         quantity.Fen                          `json:"total_fen"`
+	Money         map[model.InvestedSource]quantity.Fen `json:"money_fen" doc:"the planned amounts, by source"`
+	Groups        []moneyGroupBody                      `json:"money_groups" doc:"for each group of sources, the amount planned and the amount received according to the estate's ledger (收支台账)"`
+	SharedWith    []string                              `json:"received_shared_with" doc:"the project numbers of the estate's other projects; money received is recorded for the estate, and not divided among its projects"`
+	Dates         map[string]projectbody.MilestoneBody  `json:"dates"`
+	Unit          string                                `json:"responsible_unit,omitempty"`
+	Person        string                                `json:"responsible_person,omitempty"`
+	Party         string                                `json:"party,omitempty"`
+	PartyName     string                                `json:"party_name,omitempty"`
+	Departments   []projects.Department                 `json:"departments" doc:"the departments that the street has named to take part in the project (参与部门)"`
+	Contractor    string                                `json:"contractor,omitempty"`
+	SitePhone     string                                `json:"contractor_telephone,omitempty"`
+	Supervisor    string                                `json:"supervisor,omitempty"`
+	Designer      string                                `json:"designer,omitempty"`
+	WorksDone     int                                   `json:"works_done_bp"`
+	Paid          int                                   `json:"paid_bp"`
+	PaidGiven     bool                                  `json:"paid_given" doc:"whether paid_bp is known; false if it is 0 only because nobody has entered it"`
+	Result        model.AcceptanceResult                `json:"result,omitempty" enum:"@acceptance_result"`
+	Opinion       string                                `json:"opinion,omitempty"`
+	ReportedOn    quantity.Date                         `json:"reported_on,omitempty" format:"date"`
+	Receiver      string                                `json:"receiver,omitempty"`
+	Review        *projects.Review                      `json:"representatives,omitempty" doc:"the part that residents' representatives took in the acceptance (验收); omitted if unknown. Only in responses with a single project"`
+	Warranty      *project.Warranty                     `json:"warranty,omitempty"`
+	OpenProblems  int                                   `json:"open_problems"`
+	LateProblems  int                                   `json:"late_problems"`
+	Step          string                                `json:"step" enum:"@project_step," doc:"the project's current step; empty if all steps are completed"`
+	StoppedOn     quantity.Date                         `json:"stopped_on,omitempty" format:"date" doc:"the day on which the project was stopped"`
+	Passed        []passedBody                          `json:"passed_by_county" doc:"the steps whose conditions the county waived (放行), each with the reason and the unmet conditions"`
+	UpdatedAt     time.Time                             `json:"updated_at"`
+	Steps         []stepBody                            `json:"steps,omitempty" doc:"the project's steps; only in responses with a single project"`
+	Consents      *consentsBody                         `json:"consents,omitempty" doc:"the residents' willingness to renew and their consent to the scheme; only in responses with a single project"`
+	Allowed       []string                              `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
 
 	Zone         string       `json:"zone,omitempty" doc:"the name of the project's zone (片区)"`
 	ZoneProjects int          `json:"zone_projects,omitempty" doc:"the number of projects in the zone, including this one"`
@@ -318,7 +315,7 @@ func projectOf(v projects.View) projectBody {
 		Reason: v.OverrideReason,
 		Nature: v.Nature, OriginalUnit: v.OriginalUnit, ManagedBefore: v.ManagedBefore, ManagedAfter: v.ManagedAfter,
 		Works: projectbody.Works(v.Works), Total: v.Total,
-		Money: map[string]quantity.Fen{}, Dates: projectbody.Dates(v.Dates), Unit: v.ResponsibleUnit,
+		Money: v.Money, Dates: projectbody.Dates(v.Dates), Unit: v.ResponsibleUnit,
 		Person: v.ResponsiblePerson,
 		Party:  v.Party, PartyName: v.PartyName, Contractor: v.Contractor, SitePhone: v.ContractorPhone,
 		Supervisor: v.Supervisor, Designer: v.Designer, WorksDone: v.WorksDone, Paid: v.Paid, Result: v.Result,
@@ -330,10 +327,7 @@ func projectOf(v projects.View) projectBody {
 	if v.Zone != "" {
 		b.Zone = v.Zone
 		b.ZoneProjects = v.CountZoneProjects()
-		b.ZoneBudget = &zoneBudget{Total: v.Shared.Total, Money: map[string]quantity.Fen{}}
-		for source, fen := range v.Shared.Money {
-			b.ZoneBudget.Money[string(source)] = fen
-		}
+		b.ZoneBudget = &zoneBudget{Total: v.Shared.Total, Money: v.Shared.Money}
 	}
 	if v.Zone != "" && v.Shared.Total > 0 {
 		paid := v.FindZonePaid()
@@ -342,9 +336,6 @@ func projectOf(v projects.View) projectBody {
 	if v.Fund != model.FundUnknown {
 		there := v.Fund == model.HasFund
 		b.HasFund = &there
-	}
-	for source, fen := range v.Money {
-		b.Money[string(source)] = fen
 	}
 	for _, g := range model.MoneyGroups {
 		received, isBooked := v.Received[g.Group]
@@ -469,16 +460,12 @@ type LedgerFilter struct {
 	Step      project.Step `query:"step" enum:"@project_step" doc:"returns only the projects that are currently at this step"`
 }
 
-func (f LedgerFilter) toFilter() projects.Filter {
-	return projects.Filter{BatchYear: f.BatchYear, EstateID: f.EstateID, Step: f.Step}
-}
-
 func (h *handlers) listProjects(ctx context.Context, in *struct {
 	api.Page
 	LedgerFilter
 	WithStage bool `query:"with_stage" doc:"also returns each project's stage and delays, which makes the request slower"`
 }) (*api.Body[api.List[projectBody]], error) {
-	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), in.toFilter(), in.Offset(), in.PageSize)
+	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), projects.Filter(in.LedgerFilter), in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

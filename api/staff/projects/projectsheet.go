@@ -50,5 +50,5 @@ func (h *handlers) loadProjects(ctx context.Context, in *struct {
 
 func (h *handlers) exportProjects(ctx context.Context, in *LedgerFilter) (*api.File, error) {
 	return api.NewDownload(staff.WorkbookType, "projects.xlsx",
-		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), in.toFilter(), w) })
+		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), projects.Filter(*in), w) })
 }

@@ -87,10 +87,6 @@ func (h *handlers) acceptProject(ctx context.Context, p *model.Project, in *stru
 		Review     *projects.NewReview    `json:"representatives,omitempty" doc:"the residents' representatives at the acceptance and their opinion, which street or community staff enter; unchanged if omitted"`
 	}
 }) (*api.Body[projectBody], error) {
-	b := in.Body
-	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, projects.Acceptance{
-		On: b.On, Result: b.Result, Opinion: b.Opinion,
-		ReportedOn: b.ReportedOn, HandedOn: b.HandedOn, Receiver: b.Receiver, Review: b.Review,
-	})
+	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, projects.Acceptance(in.Body))
 	return h.answerWithProject(ctx, v, err)
 }

@@ -28,7 +28,6 @@ type Rule struct {
 	Name     string
 	Clause   string
 	Excludes bool // an estate that meets this criterion is excluded
-	Counted  bool // can be derived from data (the year built, the number of cases)
 }
 
 const (
@@ -41,16 +40,16 @@ const (
 //
 // Law: 金府办〔2021〕140号 二(一).
 var Rules = []Rule{
-	{BuiltBefore, "2000年以前建成", scopeClause, false, true},
-	{PoorConditions, "居住环境条件差", scopeClause, false, false},
-	{FacilitiesMissing, "基础配套设施缺失", scopeClause, false, false},
-	{Worn, "住宅老旧或破损严重", scopeClause, false, false},
-	{ManagementMissing, "管理服务机制不健全", scopeClause, false, false},
-	{StrongComplaints, "群众反映强烈", scopeClause, false, true},
-	{ShantyTown, "已纳入棚户区改造计划", exclusionClause, true, false},
-	{Rebuilding, "拟整体拆除重建", exclusionClause, true, false},
-	{SelfBuilt, "以居民自建住房为主", exclusionClause, true, false},
-	{UrbanVillage, "城中村", exclusionClause, true, false},
+	{BuiltBefore, "2000年以前建成", scopeClause, false},
+	{PoorConditions, "居住环境条件差", scopeClause, false},
+	{FacilitiesMissing, "基础配套设施缺失", scopeClause, false},
+	{Worn, "住宅老旧或破损严重", scopeClause, false},
+	{ManagementMissing, "管理服务机制不健全", scopeClause, false},
+	{StrongComplaints, "群众反映强烈", scopeClause, false},
+	{ShantyTown, "已纳入棚户区改造计划", exclusionClause, true},
+	{Rebuilding, "拟整体拆除重建", exclusionClause, true},
+	{SelfBuilt, "以居民自建住房为主", exclusionClause, true},
+	{UrbanVillage, "城中村", exclusionClause, true},
 }
 
 // Answer is the finding on one eligibility criterion: yes, no or unknown.

@@ -7,7 +7,7 @@ func surveyed(change func(*Estate)) Estate {
 	year := 1995
 	e := Estate{BuiltYear: &year, BuiltUntil: 1999, Cases: 3, Strong: 3, Found: map[Aspect]Answer{}}
 	for _, r := range Rules {
-		if !r.Counted {
+		if r.Aspect != BuiltBefore && r.Aspect != StrongComplaints {
 			e.Found[r.Aspect] = map[bool]Answer{true: No, false: Yes}[r.Excludes]
 		}
 	}

@@ -2,6 +2,7 @@ package project
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gongdi/model/quantity"
@@ -35,10 +36,8 @@ var ConfirmWords = map[Step]string{Survey: "确认摸底和意愿", Design: "确
 
 // Before returns the previous step, and whether there is one.
 func (s Step) Before() (Step, bool) {
-	for i, one := range Steps {
-		if one == s && i > 0 {
-			return Steps[i-1], true
-		}
+	if i := slices.Index(Steps, s); i > 0 {
+		return Steps[i-1], true
 	}
 	return "", false
 }

@@ -1,10 +1,6 @@
 package project
 
-import (
-	"cmp"
-
-	"gongdi/model/quantity"
-)
+import "gongdi/model/quantity"
 
 // Renewal holds the facts about an estate and its projects that the cumulative completion rate (应改造户数累计完成率) needs.
 type Renewal struct {
@@ -26,7 +22,7 @@ type Course struct {
 // StartedOn returns the day from which the project counts as started: the first day that shows that it had begun. A
 // project that was entered when it was long finished (早已完工) has only its acceptance.
 func (c Course) StartedOn() quantity.Date {
-	return Earliest(c.Started, c.Finished, c.Accepted, c.HandedOver, c.Confirmed)
+	return quantity.Earliest(c.Started, c.Finished, c.Accepted, c.HandedOver, c.Confirmed)
 }
 
 // RenewedOn returns the day from which the project counts as complete (完工), or "" if it is not. That is the later of
@@ -39,21 +35,11 @@ func (c Course) RenewedOn() quantity.Date {
 	if c.Accepted == "" {
 		return c.Confirmed
 	}
-	handed := Earliest(c.HandedOver, c.Confirmed)
+	handed := quantity.Earliest(c.HandedOver, c.Confirmed)
 	if handed == "" {
 		return ""
 	}
 	return max(c.Accepted, handed)
-}
-
-// Earliest returns the first of the days that are not empty, or "" if all are.
-func Earliest(days ...quantity.Date) (first quantity.Date) {
-	for _, day := range days {
-		if day != "" {
-			first = min(cmp.Or(first, day), day)
-		}
-	}
-	return first
 }
 
 // IsHandedOver reports whether the works have passed their final inspection (验收) and been handed over, even if
