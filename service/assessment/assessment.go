@@ -5,6 +5,7 @@
 package assessment
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,11 +48,10 @@ var (
 // Table is the assessment (考核) of one period. It is computed from current data until it is frozen (定稿).
 type Table struct {
 	model.Assessment
-	Span    assess.Period
-	Ranked  int  // number of ranked communities and departments
-	Hidden  bool // the county hides ranks and points, so all of them are zero
-	Lines   []Line
-	Weights map[assess.Kind]map[string]int64
+	Span   assess.Period
+	Ranked int  // number of ranked communities and departments
+	Hidden bool // the county hides ranks and points, so all of them are zero
+	Lines  []Line
 }
 
 // Line is the row of one community or department in a performance assessment (考核), with the components of its score.
@@ -74,10 +74,7 @@ func (s *Service) Period(name string) (assess.Period, error) {
 // tableArea returns the code of the area whose assessment table the caller reads: the caller's street, or the county
 // for county staff.
 func tableArea(caller model.Caller) string {
-	if street := model.StreetOf(caller.AreaCode); street != "" {
-		return street
-	}
-	return caller.AreaCode
+	return cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode)
 }
 
 // ownUnit returns the community or department whose assessment row the caller may see. all is true for street and
@@ -139,25 +136,19 @@ func (t *Table) hideRanks() {
 }
 
 func linesOf(lines []Line, unit model.Assessed) []Line {
-	out := []Line{}
-	for _, l := range lines {
-		if l.Assessed == unit {
-			out = append(out, l)
-		}
-	}
-	return out
+	return slices.DeleteFunc(slices.Clone(lines), func(l Line) bool { return l.Assessed != unit })
 }
 
 // computeTable computes the assessment table of a period from the current data.
 func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period, area string) (*Table, error) {
-	t := &Table{Assessment: model.Assessment{Period: p.Name, AreaCode: area, AsOf: s.Now()}, Span: p,
-		Weights: map[assess.Kind]map[string]int64{}}
+	t := &Table{Assessment: model.Assessment{Period: p.Name, AreaCode: area, AsOf: s.Now()}, Span: p}
 	units, err := s.listUnits(db, p, area)
 	if err != nil {
 		return nil, err
 	}
+	weights := map[assess.Kind]map[string]int64{}
 	for _, kind := range assess.Kinds {
-		if t.Weights[kind], err = weightsOn(db, area, kind, p.From); err != nil {
+		if weights[kind], err = weightsOn(db, area, kind, p.From); err != nil {
 			return nil, err
 		}
 	}
@@ -170,7 +161,7 @@ func (s *Service) computeTable(ctx context.Context, db *gorm.DB, p assess.Period
 		return nil, err
 	}
 	for _, u := range units {
-		t.Lines = append(t.Lines, scoreUnit(u, t.Weights[u.UnitKind], facts, items[u.Assessed]))
+		t.Lines = append(t.Lines, scoreUnit(u, weights[u.UnitKind], facts, items[u.Assessed]))
 	}
 	t.rankUnits()
 	return t, nil

@@ -91,7 +91,7 @@ func (s *Service) periodBounds(p assess.Period, area string) map[string]any {
 
 // sumRow is one result row of an aggregate query for an indicator.
 type sumRow struct {
-	Unit, ID          string
+	Unit, ID, Party   string
 	Num, Den, Reached int64
 }
 
@@ -154,10 +154,7 @@ AND (d.actual <> '' OR d.planned < @today AND (p.stopped_on = '' OR d.planned < 
 AND p.area_code BETWEEN @area GROUP BY p.id, p.area_code, p.party ORDER BY p.id`
 
 func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []struct {
-		ID, Unit, Party string
-		Num, Den        int64
-	}
+	var rows []sumRow
 	if err := db.Raw(plannedMilestones, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count what was planned of projects: %w", err)
 	}

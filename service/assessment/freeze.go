@@ -81,16 +81,14 @@ ORDER BY version DESC LIMIT 1`
 
 // readFrozen returns a frozen (定稿) assessment table in the given version, or the latest if version is 0.
 func readFrozen(db *gorm.DB, p assess.Period, area string, version int) (*Table, error) {
-	t := &Table{Span: p, Weights: map[assess.Kind]map[string]int64{}}
-	err := db.Raw(frozenTable, p.Name, area, version, version).Take(&t.Assessment).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, fault.ErrNotFound
+	frozen, err := store.One[model.Assessment](db, "the table of "+p.Name, frozenTable, p.Name, area, version, version)
+	if err != nil {
+		return nil, err
 	}
+	t := &Table{Assessment: *frozen, Span: p}
 	var standings []model.AssessmentStanding
 	var marks []model.AssessmentMark
-	if err == nil {
-		err = errors.Join(db.Raw(standingsOf, t.ID).Scan(&standings).Error, db.Raw(marksOf, t.ID).Scan(&marks).Error)
-	}
+	err = errors.Join(db.Raw(standingsOf, t.ID).Scan(&standings).Error, db.Raw(marksOf, t.ID).Scan(&marks).Error)
 	if err != nil {
 		return nil, fmt.Errorf("read the table of %s: %w", p.Name, err)
 	}
@@ -103,12 +101,6 @@ func readFrozen(db *gorm.DB, p assess.Period, area string, version int) (*Table,
 	for _, m := range marks {
 		l := &t.Lines[m.UnitPosition-1]
 		l.Marks = append(l.Marks, m)
-		if m.Indicator != "" {
-			if t.Weights[l.UnitKind] == nil {
-				t.Weights[l.UnitKind] = map[string]int64{}
-			}
-			t.Weights[l.UnitKind][m.Indicator] = m.Weight
-		}
 	}
 	return t, nil
 }

@@ -68,15 +68,13 @@ func (s *Service) AddItem(ctx context.Context, caller model.Caller, p assess.Per
 		if err := s.DB.LockRows(tx, "areas", "code = ?", area); err != nil {
 			return nil, err
 		}
-		var rows []model.AssessmentItem
-		if err := tx.Raw(standingItems, p.Name, area).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read the items of %s: %w", p.Name, err)
+		standing, err := itemsOf(tx, p.Name, area)
+		if err != nil {
+			return nil, err
 		}
 		sum := item.Points
-		for _, r := range rows {
-			if r.Assessed == item.Assessed {
-				sum += r.Points
-			}
+		for _, r := range standing[item.Assessed] {
+			sum += r.Points
 		}
 		if sum > mostItems || sum < -mostItems {
 			return nil, fault.ErrInvalid.At("body.points", "同一单位一期加分、减分合计不超过10分")
@@ -100,15 +98,8 @@ var ErrStruck = fault.New(fault.Conflict, "item_struck", "这一项已经撤销"
 // belongs to the assessment (考核) of period p in the caller's street or county.
 func (s *Service) ItemOf(ctx context.Context, caller model.Caller, p assess.Period,
 	id string) (*model.AssessmentItem, error) {
-	var rows []model.AssessmentItem
-	query := "SELECT * FROM assessment_items WHERE id = ? AND period = ? AND area_code = ?"
-	if err := s.DB.Read(ctx).Raw(query, id, p.Name, tableArea(caller)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find item %s: %w", id, err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	const query = "SELECT * FROM assessment_items WHERE id = ? AND period = ? AND area_code = ?"
+	return store.One[model.AssessmentItem](s.DB.Read(ctx), "item "+id, query, id, p.Name, tableArea(caller))
 }
 
 // StrikeItem cancels a manual point adjustment and stores the reason. The item remains on record.

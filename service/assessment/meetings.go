@@ -113,19 +113,16 @@ func (s *Service) recordDecision(tx *gorm.DB, caller model.Caller, m *model.Join
 func (s *Service) AddDecision(ctx context.Context, caller model.Caller, m *Meeting, d Decision) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		// The lock gives concurrent decisions different numbers.
-		if err := s.DB.LockRows(tx, "joint_meetings", "id = ?", m.ID); err != nil {
+		held, err := store.LockOne[model.JointMeeting](s.DB, tx, "meeting", "joint_meetings", m.ID)
+		if err != nil {
 			return err
-		}
-		var held model.JointMeeting
-		if err := tx.Raw("SELECT * FROM joint_meetings WHERE id = ?", m.ID).Take(&held).Error; err != nil {
-			return fmt.Errorf("read meeting %s: %w", m.ID, err)
 		}
 		var numbers int
 		const lastNumber = "SELECT COALESCE(MAX(number), 0) FROM joint_decisions WHERE meeting_id = ?"
 		if err := tx.Raw(lastNumber, m.ID).Scan(&numbers).Error; err != nil {
 			return fmt.Errorf("count the decisions of meeting %s: %w", m.ID, err)
 		}
-		if err := s.recordDecision(tx, caller, &held, numbers+1, d, "body"); err != nil {
+		if err := s.recordDecision(tx, caller, held, numbers+1, d, "body"); err != nil {
 			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,
@@ -170,15 +167,12 @@ func (s *Service) openMeeting(row model.JointMeeting) (Meeting, error) {
 
 // MeetingOf returns a joint meeting in the caller's area, with its decisions.
 func (s *Service) MeetingOf(ctx context.Context, caller model.Caller, id string) (*Meeting, error) {
-	db, area := s.DB.Read(ctx), tableArea(caller)
-	var rows []model.JointMeeting
-	if err := db.Raw("SELECT m.* "+meetingsIn+" AND m.id = ?", access.Area(area), id).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find meeting %s: %w", id, err)
+	db := s.DB.Read(ctx)
+	row, err := readInArea[model.JointMeeting](db, caller, "joint_meetings", id)
+	if err != nil {
+		return nil, err
 	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	m, err := s.openMeeting(rows[0])
+	m, err := s.openMeeting(*row)
 	if err != nil {
 		return nil, err
 	}
