@@ -38,9 +38,6 @@ func caseFilter(j Job) (complaints.Filter, error) {
 }
 
 func (s *Service) checkComplaints(ctx context.Context, j Job) error {
-	if err := j.CheckOptions("status", "department", "category", "kind", "from", "until", "q"); err != nil {
-		return err
-	}
 	f, err := caseFilter(j)
 	if err != nil {
 		return err
@@ -69,9 +66,6 @@ func (s *Service) exportComplaints(ctx context.Context, j Job,
 }
 
 func (s *Service) checkSurvey(ctx context.Context, j Job) error {
-	if err := j.CheckOptions(); err != nil {
-		return err
-	}
 	_, err := s.Surveys.FindForStaff(ctx, j.Caller, j.Params.ID)
 	return NotFoundToInvalidID(err)
 }
@@ -102,9 +96,6 @@ func purposeFilter(j Job) funds.Filter {
 }
 
 func (s *Service) checkLedger(ctx context.Context, j Job) error {
-	if err := j.CheckOptions("purpose_type"); err != nil {
-		return err
-	}
 	f := purposeFilter(j)
 	types := []model.PurposeType{model.ForLift, model.ForEstate}
 	switch {

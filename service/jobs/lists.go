@@ -3,6 +3,7 @@ package jobs
 import (
 	"context"
 	"io"
+	"strings"
 
 	"gongdi/model"
 	"gongdi/service/document"
@@ -13,11 +14,15 @@ import (
 // RegisterLists registers the exports of the office's long lists: a motion's voters, an estate's homes, cases, a
 // survey's results and the ledger.
 func (s *Service) RegisterLists() {
-	s.Register("voters", Kind{Right: model.ReadVoters, Check: s.checkVoters, Make: s.exportVoters})
-	s.Register("roster", Kind{Right: model.ReadRegistry, Check: s.checkRoster, Make: s.exportRoster})
-	s.Register("complaints", Kind{Right: model.ConductCases, Check: s.checkComplaints, Make: s.exportComplaints})
+	s.Register("voters", Kind{Right: model.ReadVoters, Check: s.checkVoters, Make: s.exportVoters,
+		Options: []string{"status", "building", "unit"}})
+	s.Register("roster", Kind{Right: model.ReadRegistry, Check: s.checkRoster, Make: s.exportRoster,
+		Options: []string{"building", "unit", "incomplete"}})
+	s.Register("complaints", Kind{Right: model.ConductCases, Check: s.checkComplaints, Make: s.exportComplaints,
+		Options: []string{"status", "department", "category", "kind", "from", "until", "q"}})
 	s.Register("survey", Kind{Right: model.ExportSurveys, Check: s.checkSurvey, Make: s.exportSurvey})
-	s.Register("ledger", Kind{Right: model.ReadFunds, Check: s.checkLedger, Make: s.exportLedger})
+	s.Register("ledger", Kind{Right: model.ReadFunds, Check: s.checkLedger, Make: s.exportLedger,
+		Options: []string{"purpose_type"}})
 }
 
 const sheetType = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
@@ -69,9 +74,6 @@ var ParticipationWords = map[doors.Participation]string{
 }
 
 func (s *Service) checkVoters(ctx context.Context, j Job) error {
-	if err := j.CheckOptions("status", "building", "unit"); err != nil {
-		return err
-	}
 	_, err := s.Voting.FindForStaff(ctx, j.Caller, j.Params.ID)
 	return NotFoundToInvalidID(err)
 }
@@ -94,23 +96,23 @@ func (s *Service) exportVoters(ctx context.Context, j Job,
 	return newWorkbook("voters.xlsx", func(w io.Writer) error {
 		return s.writeList(ctx, j, w, "表决人名单", heads, func(add func(cells ...any)) error {
 			return readAllPages(ctx, progress, read, func(d doors.Door) {
-				labels := ""
-				for i, p := range d.Properties {
-					if i > 0 {
-						labels += "、"
-					}
-					labels += p.Label
-				}
-				add(d.Building, d.Unit, labels, d.OwnersMasked, document.Metres(&d.Area), ParticipationWords[d.Participation])
+				add(d.Building, d.Unit, JoinHomes(d), d.OwnersMasked, document.Metres(&d.Area),
+					ParticipationWords[d.Participation])
 			})
 		})
 	})
 }
 
-func (s *Service) checkRoster(ctx context.Context, j Job) error {
-	if err := j.CheckOptions("building", "unit", "incomplete"); err != nil {
-		return err
+// JoinHomes returns the labels of a voter's homes as one text.
+func JoinHomes(d doors.Door) string {
+	labels := make([]string, 0, len(d.Properties))
+	for _, p := range d.Properties {
+		labels = append(labels, p.Label)
 	}
+	return strings.Join(labels, "、")
+}
+
+func (s *Service) checkRoster(ctx context.Context, j Job) error {
 	return NotFoundToInvalidID(s.Registry.CheckEstateInArea(ctx, j.Caller, j.Params.ID))
 }
 
@@ -131,13 +133,7 @@ func (s *Service) exportRoster(ctx context.Context, j Job,
 	return newWorkbook("roster.xlsx", func(w io.Writer) error {
 		return s.writeList(ctx, j, w, "房屋名册", heads, func(add func(cells ...any)) error {
 			return readAllPages(ctx, progress, read, func(h registry.ListedHome) {
-				owners := ""
-				for i, o := range h.Owners {
-					if i > 0 {
-						owners += "、"
-					}
-					owners += o
-				}
+				owners := strings.Join(h.Owners, "、")
 				add(h.Estate, h.Building, h.Unit, h.Room, UseWords[h.Use], document.Metres(h.Area), owners, h.Incomplete,
 					registry.OccupancyWords[h.Occupancy], yes[h.HasAddress], yes[h.WrongNumber])
 			})

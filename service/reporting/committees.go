@@ -67,8 +67,9 @@ func (s *Service) addCommitteeWork(ctx context.Context, caller model.Caller, t *
 			t.addDeadline(&estates[i], task, quantity.DateOf(s.Now()))
 		}
 	}
-	jobs = slices.DeleteFunc(jobs, func(j Job) bool { return j.Count == 0 })
-	t.Jobs, t.Total = append(t.Jobs, jobs...), t.Total+sumOf(jobs)
+	for _, job := range jobs {
+		t.addJob(job)
+	}
 	slices.SortStableFunc(t.Soon, func(a, b Deadline) int { return a.At.Compare(b.At) })
 	return nil
 }
@@ -94,7 +95,8 @@ func (j *Job) addEstateTask(e *model.Estate, task committees.CommitteeTask) {
 	if task.Overdue {
 		at.Overdue = 1
 	}
-	j.List, j.Places, j.Count, j.Overdue = api+"/estates", append(j.Places, at), j.Count+1, j.Overdue+at.Overdue
+	j.List = api + "/estates"
+	j.Places = append(j.Places, at)
 }
 
 func (t *Today) addDeadline(e *model.Estate, task committees.CommitteeTask, today quantity.Date) {

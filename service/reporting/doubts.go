@@ -32,6 +32,5 @@ func (s *Service) addDoubts(ctx context.Context, r *reader, t *Today) error {
 		job.Places[i].Count++
 	}
 	t.Jobs = slices.Insert(t.Jobs, 0, job.sumPlaces())
-	t.Total += int64(len(r.doubts))
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
@@ -239,10 +240,7 @@ func fileName(title string) string {
 		}
 		return r
 	}, title)
-	if runes := []rune(clean); len(runes) > 40 {
-		clean = string(runes[:40])
-	}
-	return clean
+	return store.Truncate(clean, 40)
 }
 
 func (s *Service) newReportPart(ctx context.Context, l list, estate string) (part document.ReportPart, err error) {

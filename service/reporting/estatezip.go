@@ -23,7 +23,8 @@ import (
 
 // RegisterExport registers the export of an estate's archive (一小区一档) with the jobs service.
 func (s *Service) RegisterExport(to *jobs.Service) {
-	to.Register("estate_file", jobs.Kind{Right: model.ExportDossier, Check: s.checkEstateFile, Make: s.estateFile})
+	to.Register("estate_file", jobs.Kind{Right: model.ExportDossier, Check: s.checkEstateFile, Make: s.estateFile,
+		Options: []string{withoutPersonal}})
 }
 
 // withoutPersonal is the export option that leaves personalFolder, with residents' individual opinions, out of an
@@ -31,9 +32,6 @@ func (s *Service) RegisterExport(to *jobs.Service) {
 const withoutPersonal = "without_personal"
 
 func (s *Service) checkEstateFile(ctx context.Context, j jobs.Job) error {
-	if err := j.CheckOptions(withoutPersonal); err != nil {
-		return err
-	}
 	if !slices.Contains([]string{"", "true", "false"}, j.Params.Options[withoutPersonal]) {
 		return fault.InvalidField("body.options."+withoutPersonal, "应为布尔值")
 	}

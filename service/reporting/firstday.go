@@ -1,6 +1,7 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -47,10 +48,7 @@ WHERE p.area_code BETWEEN @area AND e.name <> @trial)`
 // ReadFirstDay returns the onboarding progress of the caller's area.
 func (s *Service) ReadFirstDay(ctx context.Context, caller model.Caller) (FirstDay, error) {
 	var day FirstDay
-	street := model.StreetOf(caller.AreaCode)
-	if street == "" {
-		street = caller.AreaCode
-	}
+	street := cmp.Or(model.StreetOf(caller.AreaCode), caller.AreaCode)
 	var estates []firstDayEstate
 	if err := s.DB.Read(ctx).Raw(firstDayEstates, access.Area(street), TrialEstate).Scan(&estates).Error; err != nil {
 		return day, fmt.Errorf("read the estates of %s: %w", street, err)

@@ -156,6 +156,5 @@ func (s *Service) addStep(job *Job, step *way.Step, at Waiting) {
 func (t *Today) addJob(job Job) {
 	if job = job.sumPlaces(); job.Count > 0 {
 		t.Jobs = append(t.Jobs, job)
-		t.Total += job.Count
 	}
 }

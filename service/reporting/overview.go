@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -102,17 +103,15 @@ type Progress struct {
 // Area returns the administrative area with the given code, or the caller's own if code is empty. It returns
 // fault.ErrNotFound if the area is outside the caller's.
 func (s *Service) Area(ctx context.Context, caller model.Caller, code string) (model.Area, error) {
-	if code == "" {
-		code = caller.AreaCode
+	code = cmp.Or(code, caller.AreaCode)
+	area, err := store.One[model.Area](s.DB.Read(ctx), "an area", "SELECT * FROM areas WHERE code = ?", code)
+	if err != nil {
+		return model.Area{}, err
 	}
-	var rows []model.Area
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM areas WHERE code = ?", code).Scan(&rows).Error; err != nil {
-		return model.Area{}, fmt.Errorf("find an area: %w", err)
-	}
-	if len(rows) == 0 || !caller.Covers(code) {
+	if !caller.Covers(code) {
 		return model.Area{}, fault.ErrNotFound
 	}
-	return rows[0], nil
+	return *area, nil
 }
 
 // Overview returns the figures of an area's overview page (总览). They are current or, for a very large area, normally a

@@ -50,11 +50,7 @@ func (s *Service) ReadMonth(text string) (Month, error) {
 func (m Month) firstDay() quantity.Date { return quantity.Date(m + "-01") }
 
 func (m Month) lastDay() quantity.Date {
-	day, err := time.Parse(time.DateOnly, string(m.firstDay()))
-	if err != nil {
-		return m.firstDay()
-	}
-	return quantity.Date(day.AddDate(0, 1, -1).Format(time.DateOnly))
+	return quantity.DateOf(m.firstDay().Start().AddDate(0, 1, -1))
 }
 
 func (m Month) monthText() string {
@@ -420,10 +416,7 @@ func (s *Service) consentReport(ctx context.Context, at *Estate) (document.Repor
 			agreedArea = document.AreaCell(f.Agree.Heads, f.Agree.Area)
 			areaRate = document.Share{Part: int64(f.Agree.Area), Base: int64(f.Part.Area)}
 		}
-		result := cmp.Or(f.Caveat.Words(), OutcomeWords[f.Outcome])
-		if result == "" {
-			result = "—"
-		}
+		result := cmp.Or(f.Caveat.Words(), OutcomeWords[f.Outcome], "—")
 		if f.Outcome != "" && f.Agree == nil { // The signed result failed verification, so its count is unknown.
 			people.Rows = append(people.Rows, []any{f.Title, MotionKindWords[f.Kind], MotionStatusWords[f.Status],
 				f.Roll.Heads, f.Reached.Heads, "—", "—", "—", "—", result})

@@ -5,13 +5,11 @@ package reporting
 
 import (
 	"context"
-	"fmt"
 	"sync"
 	"sync/atomic"
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
@@ -60,23 +58,17 @@ type Service struct {
 	kept   quantity.Date // the last day whose snapshot is stored for every area
 }
 
-// Estate identifies an estate and the area and community that it lies in.
-type Estate struct{ ID, Name, AreaCode, Community string }
-
-const placeByID = `SELECT e.id, e.name, e.area_code, COALESCE(a.name, '') AS community FROM estates e
-LEFT JOIN areas a ON a.code = e.area_code AND a.type = 'community' WHERE e.id = ?`
+// Estate identifies an estate and the area that it lies in.
+type Estate struct{ ID, Name, AreaCode string }
 
 // Estate returns the estate with the given ID, or fault.ErrNotFound if it does not exist or is outside the caller's
 // area.
 func (s *Service) Estate(ctx context.Context, caller model.Caller, id string) (*Estate, error) {
-	var rows []Estate
-	if err := s.DB.Read(ctx).Raw(placeByID, id).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find estate %s: %w", id, err)
+	e, err := s.Projects.EstateOf(ctx, caller, id)
+	if err != nil {
+		return nil, err
 	}
-	if len(rows) == 0 || !caller.Covers(rows[0].AreaCode) {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return &Estate{ID: e.ID, Name: e.Name, AreaCode: e.AreaCode}, nil
 }
 
 // newProvenance returns the current time and the caller's name, as printed on a generated document.

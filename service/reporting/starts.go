@@ -24,8 +24,6 @@ func (c coverage) addProject(p projects.Course, registered int64) {
 	c[p.EstateID] = min(before+own, max(registered, before, own))
 }
 
-func (c coverage) countEstates() int64 { return int64(len(c)) }
-
 func (c coverage) countHouseholds() (n int64) {
 	for _, households := range c {
 		n += households
@@ -55,7 +53,7 @@ func (t projectTally) count(counts func(projects.Course) bool) (n projectCount) 
 			covered.addProject(p, t.registered[p.EstateID])
 		}
 	}
-	n.estates = covered.countEstates()
+	n.estates = int64(len(covered))
 	n.households = covered.countHouseholds()
 	return n
 }

@@ -296,30 +296,25 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 			j.Places[i].setPrintCall()
 		}
 	}
-	t := &Today{Jobs: jobs, Total: sumOf(jobs)}
+	t := &Today{Jobs: jobs}
 	if t.Soon, err = s.upcomingDeadlines(ctx, caller); err != nil {
 		return nil, err
 	}
 	if err := s.addDoubts(ctx, r, t); err != nil {
 		return nil, err
 	}
-	if err := s.addNextSteps(ctx, caller, t); err != nil {
-		return nil, err
+	for _, add := range []func(context.Context, model.Caller, *Today) error{
+		s.addNextSteps, s.addDepartmentSteps, s.addZonePayments, s.addLiftSteps, s.addOpenMatters, s.addCommitteeWork,
+	} {
+		if err := add(ctx, caller, t); err != nil {
+			return nil, err
+		}
 	}
-	if err := s.addDepartmentSteps(ctx, caller, t); err != nil {
-		return nil, err
+	for _, job := range t.Jobs {
+		t.Total += job.Count
 	}
-	if err := s.addZonePayments(ctx, caller, t); err != nil {
-		return nil, err
-	}
-	if err := s.addLiftSteps(ctx, caller, t); err != nil {
-		return nil, err
-	}
-	if err := s.addOpenMatters(ctx, caller, t); err != nil {
-		return nil, err
-	}
-	if err := s.addCommitteeWork(ctx, caller, t); err != nil || !caller.Role.May(model.ReadComplaints) {
-		return t, err
+	if !caller.Role.May(model.ReadComplaints) {
+		return t, nil
 	}
 	t.Danger, _, err = s.Complaints.List(ctx, caller, complaints.Filter{Work: complaints.WorkDanger, Limit: 20})
 	if err != nil || !slices.ContainsFunc(t.Jobs, func(j Job) bool { return j.Code == "cases_unchecked" }) {
@@ -337,13 +332,6 @@ func (w *Waiting) setPrintCall() {
 	if w.Building != "" {
 		w.Print += "&building=" + url.QueryEscape(w.Building)
 	}
-}
-
-func sumOf(jobs []Job) (n int64) {
-	for _, j := range jobs {
-		n += j.Count
-	}
-	return n
 }
 
 // listJobs returns most of the caller's tasks for today (今日待办), one Job for each kind of task; Todo adds the other

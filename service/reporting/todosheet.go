@@ -1,6 +1,7 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -15,6 +16,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
+	"gongdi/service/jobs"
 	"gongdi/service/registry"
 	"gongdi/service/voting/doors"
 )
@@ -147,20 +149,12 @@ func (s *Service) doorsOf(ctx context.Context, caller model.Caller, m *model.Mot
 		}
 		for _, d := range doors {
 			if counted[d.ID] != "" {
-				list.addWork(d.Building, kind.title, doorHeads, d.Unit, homesOf(d), d.OwnersMasked,
+				list.addWork(d.Building, kind.title, doorHeads, d.Unit, jobs.JoinHomes(d), d.OwnersMasked,
 					doorWords(kind.of, reached[d.ID]), "", "")
 			}
 		}
 	}
 	return nil
-}
-
-func homesOf(d doors.Door) string {
-	labels := make([]string, 0, len(d.Properties))
-	for _, p := range d.Properties {
-		labels = append(labels, p.Label)
-	}
-	return strings.Join(labels, "、")
 }
 
 // VisitWords maps each result of a home visit to its Chinese label.
@@ -220,10 +214,7 @@ func (s *Service) addHomeTasks(ctx context.Context, caller model.Caller, at *Est
 			return fmt.Errorf("list what waits in estate %s: %w", at.ID, err)
 		}
 		for _, r := range rows {
-			day := r.Day
-			if day == "" {
-				day = quantity.DateOf(r.At)
-			}
+			day := cmp.Or(r.Day, quantity.DateOf(r.At))
 			list.addWork(r.Building, k.title, homeHeads, r.Label, k.says+day.Words(), "")
 		}
 	}
@@ -253,10 +244,7 @@ func (s *Service) addCaseTasks(ctx context.Context, caller model.Caller, at *Est
 				continue
 			}
 			printed[c.ID] = true
-			building := c.Building
-			if building == "" {
-				building = "未注明楼栋"
-			}
+			building := cmp.Or(c.Building, "未注明楼栋")
 			due := quantity.InstantWords(c.DueAt)
 			if w.work == complaints.WorkUnchecked {
 				due = c.Unchecked.DueOn().Words()

@@ -33,6 +33,5 @@ func (h *handlers) searchEverything(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	list := api.List[reporting.Hit]{Items: hits, Total: int64(len(hits))}
-	return api.Answer(hitsBody{Items: list.Items, Total: len(hits), More: more}), nil
+	return api.Answer(hitsBody{Items: hits, Total: len(hits), More: more}), nil
 }

@@ -259,18 +259,13 @@ func (h *handlers) listJointMeetings(ctx context.Context,
 	return api.Answer(api.ListOf(rows, total, jointMeetingOf)), nil
 }
 
-// JointPath is the path parameter that identifies a joint meeting (联席会议).
-type JointPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) showJointMeeting(ctx context.Context, meeting *assessment.Meeting,
-	_ *JointPath) (*api.Body[jointMeetingBody], error) {
+	_ *IDPath) (*api.Body[jointMeetingBody], error) {
 	return api.Answer(jointMeetingOf(*meeting)), nil
 }
 
 func (h *handlers) addDecision(ctx context.Context, meeting *assessment.Meeting, in *struct {
-	JointPath
+	IDPath
 	Body decisionEntry
 }) (*api.Nothing, error) {
 	d, err := in.Body.toDecision("body")
