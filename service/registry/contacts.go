@@ -73,7 +73,7 @@ func (s *Service) addContacts(db *gorm.DB, ids []string, all map[string]HomeCont
 	}
 	contacts := make([]OwnerContact, len(owners))
 	for i, o := range owners {
-		if contacts[i], err = s.decryptContact(&o, spare[o.PropertyID]); err != nil {
+		if contacts[i], err = s.decryptContact(&o.Owner, spare[o.PropertyID]); err != nil {
 			return err
 		}
 		delete(spare, o.PropertyID)

@@ -61,10 +61,17 @@ WHERE d.owner_id IN ? AND n.effective_at <= ?`, ownerIDs, at).Scan(&dead).Error
 
 const isAlive = "NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)"
 
+// LivingOwner is an owner whose death is not recorded, and whether IsQuestioned holds for her.
+type LivingOwner struct {
+	model.Owner
+	IsQuestioned bool
+}
+
 // ReadLivingOwners lists the owners of the given homes, leaving out any owner who is recorded as dead.
-func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []model.Owner, err error) {
-	err = db.Raw("SELECT o.* FROM owners o WHERE o.property_id IN ? AND "+isAlive+" ORDER BY o.property_id, o.position",
-		propertyIDs).Scan(&owners).Error
+func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []LivingOwner, err error) {
+	const query = "SELECT o.*, " + IsQuestioned + " AS is_questioned FROM owners o WHERE o.property_id IN ? AND " +
+		isAlive + " ORDER BY o.property_id, o.position"
+	err = db.Raw(query, propertyIDs).Scan(&owners).Error
 	if err != nil {
 		return nil, fmt.Errorf("read living owners: %w", err)
 	}
@@ -80,7 +87,7 @@ func (s *Service) ReadLivingPeople(db *gorm.DB, propertyIDs []string) (map[strin
 	}
 	people := map[string][]Person{}
 	for _, o := range owners {
-		p, err := s.decryptOwner(o)
+		p, err := s.decryptOwner(o.Owner)
 		if err != nil {
 			return nil, fmt.Errorf("read owner %s: %w", o.ID, err)
 		}
@@ -188,7 +195,7 @@ func (d *Departure) addTiesOfDeceased(tx *gorm.DB, home string) error {
 		return err
 	}
 	gone := slices.Clone(d.Owners)
-	if !slices.ContainsFunc(living, func(o model.Owner) bool { return !slices.Contains(d.Owners, o.ID) }) {
+	if !slices.ContainsFunc(living, func(o LivingOwner) bool { return !slices.Contains(d.Owners, o.ID) }) {
 		gone = append(gone, "")
 	}
 	var guardians []string

@@ -90,7 +90,7 @@ func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 	if err != nil {
 		return 0, err
 	}
-	isOrganisation := func(o model.Owner) bool { return o.Kind == model.OwnerOrganisation }
+	isOrganisation := func(o LivingOwner) bool { return o.Kind == model.OwnerOrganisation }
 	switch {
 	case len(living) == 0, slices.ContainsFunc(living, isOrganisation):
 		return 0, ErrNoPersonListed
@@ -98,7 +98,7 @@ func findNumberOwner(tx *gorm.DB, r *Revision, ownerID string) (int, error) {
 		return 0, fault.InvalidField("body.owner_id", "这一户有几位产权人，请选择是谁的号码")
 	case ownerID == "":
 		ownerID = living[0].ID
-	case !slices.ContainsFunc(living, func(o model.Owner) bool { return o.ID == ownerID }):
+	case !slices.ContainsFunc(living, func(o LivingOwner) bool { return o.ID == ownerID }):
 		return 0, fault.InvalidField("body.owner_id", "没有找到这位在世的产权人")
 	}
 	return slices.IndexFunc(r.Owners, func(o model.Owner) bool { return o.ID == ownerID }), nil

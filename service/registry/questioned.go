@@ -28,22 +28,6 @@ func IsOwnerQuestioned(db *gorm.DB, ownerID string) (isQuestioned bool, _ error)
 	return isQuestioned, nil
 }
 
-// CheckedOwner is an owner, and whether IsQuestioned holds for her.
-type CheckedOwner struct {
-	model.Owner
-	IsQuestioned bool
-}
-
-// ReadCheckedOwners lists the living owners of a home.
-func ReadCheckedOwners(db *gorm.DB, propertyID string) (owners []CheckedOwner, _ error) {
-	const query = "SELECT o.*, " + IsQuestioned + " AS is_questioned FROM owners o WHERE o.property_id = ? AND " +
-		isAlive + " ORDER BY o.position"
-	if err := db.Raw(query, propertyID).Scan(&owners).Error; err != nil {
-		return nil, fmt.Errorf("read the owners of home %s: %w", propertyID, err)
-	}
-	return owners, nil
-}
-
 const textQuestioned = "新的名册没有把您写成房主，请等社区重新核实\n%s。"
 
 // QuestionOwner stores that a list calls an owner a tenant or relative. It sends the bindings that were verified as
@@ -118,7 +102,7 @@ func (s *Service) endQuestions(tx *gorm.DB, statement, condition string, value a
 		if err != nil {
 			return err
 		}
-		if !slices.ContainsFunc(living, func(o model.Owner) bool { return o.ID == q.OwnerID }) {
+		if !slices.ContainsFunc(living, func(o LivingOwner) bool { return o.ID == q.OwnerID }) {
 			continue
 		}
 		if err := s.RestoreReopened(tx, q.Reopened); err != nil {

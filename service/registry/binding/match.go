@@ -79,8 +79,8 @@ func (s *Service) checkPhoneProof(tx *gorm.DB, c claim, ownerID string) (Pending
 // name is matched by phone number alone. For the reviewing clerk, it records in b any owner whom it finds to have those
 // digits.
 func (s *Service) matchOwner(tx *gorm.DB, c claim,
-	b *model.Binding) (owner *registry.CheckedOwner, proof model.Proof, _ error) {
-	owners, err := registry.ReadCheckedOwners(tx, c.PropertyID)
+	b *model.Binding) (owner *registry.LivingOwner, proof model.Proof, _ error) {
+	owners, err := registry.ReadLivingOwners(tx, c.PropertyID)
 	if err != nil {
 		return nil, model.ProofNone, err
 	}

@@ -91,7 +91,7 @@ func (s *Service) isOfNoSurvivor(r *endings.Run, d *registry.Departure, g *model
 	name, errName := s.Vault.Decrypt(GrantNameField, g.PrincipalName)
 	living, err := registry.ReadLivingOwners(r.Tx, d.Homes...)
 	index := registry.NameIndex(s.Vault, name)
-	signed := func(o model.Owner) bool { return o.NameIndex == index }
+	signed := func(o registry.LivingOwner) bool { return o.NameIndex == index }
 	return !slices.ContainsFunc(living, signed), errors.Join(errName, err)
 }
 

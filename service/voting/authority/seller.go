@@ -39,7 +39,7 @@ func (s *Service) FindSellerVotes(db *gorm.DB, residentID, propertyID, name stri
 		return found, err
 	}
 	index := registry.NameIndex(s.Vault, name)
-	if name != "" && slices.ContainsFunc(present, func(o model.Owner) bool { return o.NameIndex == index }) {
+	if name != "" && slices.ContainsFunc(present, func(o registry.LivingOwner) bool { return o.NameIndex == index }) {
 		return found, nil
 	}
 	found.IsSeller = len(links) > 0
