@@ -8,9 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/service/support/audit"
 )
 
 // AreaSourcing says where the areas of some homes of an estate come from (面积来源).
@@ -47,7 +45,7 @@ func (s *Service) setAreaSources(ctx context.Context, tx *gorm.DB, caller model.
 		if err != nil {
 			return err
 		}
-		history := make([]model.PropertyChange, len(homes))
+		revisions := make([]*Revision, len(homes))
 		for i, p := range homes {
 			r, err := s.reviseAreaSource(p, owners[p.ID], c.Source)
 			if err != nil {
@@ -55,28 +53,20 @@ func (s *Service) setAreaSources(ctx context.Context, tx *gorm.DB, caller model.
 			}
 			r.Entry.StaffID = caller.ID
 			r.Entry.Reason = reason
-			homes[i] = r.Property
-			history[i] = r.Entry
+			revisions[i] = r
 		}
-		if err := UpdateRows(tx, homes); err != nil {
-			return fmt.Errorf("set the source of areas: %w", err)
-		}
-		if err := store.InsertAll(tx, history); err != nil {
-			return fmt.Errorf("keep the history of homes: %w", err)
+		if err := SaveRevisions(tx, revisions); err != nil {
+			return err
 		}
 	}
-	return s.Audit.Record(ctx, tx, audit.Entry{
-		Actor: caller, Right: model.EditRegistry, Verb: "correct", ObjectType: "estate", ObjectID: e.ID,
-		AreaCode: e.AreaCode, Reason: reason,
-	})
+	return s.Audit.RecordOn(ctx, tx, caller, model.EditRegistry, e, "correct", reason)
 }
 
 func (s *Service) reviseAreaSource(p model.Property, owners []model.Owner, source model.AreaSource) (*Revision, error) {
-	before, err := s.DecryptHome(p, owners)
+	r, err := s.NewRevision(p, owners)
 	if err != nil {
 		return nil, err
 	}
-	r := &Revision{Property: p, Owners: owners, Before: before, After: before}
 	r.After.AreaSource = source
 	return r, s.ReviseHome(r)
 }

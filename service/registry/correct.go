@@ -125,28 +125,27 @@ func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Cal
 		return nil, err
 	}
 	if r.transfer != nil {
-		return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "transfer", reasonInHistory)
+		return sentences, s.AuditHome(ctx, tx, caller, model.EditRegistry, &r.Property, "transfer", reasonInHistory)
 	}
 	if len(ofSale) > 0 {
-		return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "correct", reasonInHistory)
+		return sentences, s.AuditHome(ctx, tx, caller, model.EditRegistry, &r.Property, "correct", reasonInHistory)
 	}
-	return sentences, s.AuditHome(ctx, tx, caller, &r.Property, "correct", r.Entry.Reason)
+	return sentences, s.AuditHome(ctx, tx, caller, model.EditRegistry, &r.Property, "correct", r.Entry.Reason)
 }
 
 // reasonInHistory replaces the reason in the audit log when a home changes owners, because the real reason is the
 // family's private matter.
 const reasonInHistory = "理由见房屋的修改记录"
 
-// AuditHome writes the audit entry for a change to a home.
-func (s *Service) AuditHome(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.Property,
+// AuditHome writes the audit entry for an action on a home.
+func (s *Service) AuditHome(ctx context.Context, tx *gorm.DB, caller model.Caller, right model.Right, p *model.Property,
 	verb, reason string) error {
 	area, err := s.AreaOf(tx, p.EstateID)
 	if err != nil {
 		return err
 	}
 	return s.Audit.Record(ctx, tx, audit.Entry{
-		Actor: caller, Right: model.EditRegistry, Verb: verb, ObjectType: "property", ObjectID: p.ID, AreaCode: area,
-		Reason: reason,
+		Actor: caller, Right: right, Verb: verb, ObjectType: "property", ObjectID: p.ID, AreaCode: area, Reason: reason,
 	})
 }
 
@@ -184,9 +183,9 @@ func (c *Correction) CheckValues() error {
 	return nil
 }
 
-// lockRevision locks a home's row and returns a new revision of it. It returns ErrPropertyChanged if version, which the
+// LockRevision locks a home's row and returns a new revision of it. It returns ErrPropertyChanged if version, which the
 // caller read earlier, is out of date, and ErrPropertyRetired if the home is retired.
-func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision, error) {
+func (s *Service) LockRevision(tx *gorm.DB, id string, version *int) (*Revision, error) {
 	var p model.Property
 	err := tx.Raw(s.DB.Locked(PropertyByID), id).Take(&p).Error
 	if err != nil {
@@ -198,25 +197,11 @@ func (s *Service) lockRevision(tx *gorm.DB, id string, version *int) (*Revision,
 	if version != nil && *version != p.Version {
 		return nil, ErrPropertyChanged
 	}
-	owners, err := ReadOwners(tx, []string{id})
-	if err != nil {
-		return nil, err
-	}
-	r := &Revision{Property: p, Owners: owners[id]}
-	if r.Before, err = s.DecryptHome(p, owners[id]); err != nil {
-		return nil, err
-	}
-	r.After = r.Before
-	return r, nil
-}
-
-// LockRevision locks a home's row and returns a revision of it in which nothing is changed yet.
-func (s *Service) LockRevision(tx *gorm.DB, id string) (*Revision, error) {
-	return s.lockRevision(tx, id, nil)
+	return s.readRevision(tx, p)
 }
 
 func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, error) {
-	r, err := s.lockRevision(tx, id, c.Version)
+	r, err := s.LockRevision(tx, id, c.Version)
 	if err != nil {
 		return nil, err
 	}

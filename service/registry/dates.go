@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/support/audit"
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/figurelog"
 )
@@ -64,10 +63,7 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 	if err := figurelog.Record(tx, figurelog.Estate, e.ID); err != nil {
 		return err
 	}
-	return s.Audit.Record(ctx, tx, audit.Entry{
-		Actor: caller, Right: model.EditRegistry, Verb: "date", ObjectType: "estate", ObjectID: e.ID, AreaCode: e.AreaCode,
-		Reason: reason,
-	})
+	return s.Audit.RecordOn(ctx, tx, caller, model.EditRegistry, e, "date", reason)
 }
 
 func snapshotDates(e *model.Estate) (values corrections.Snapshot) {

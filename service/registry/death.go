@@ -121,7 +121,7 @@ func (s *Service) PrepareDeath(r *endings.Run) error {
 	if err := r.ReadInput(&in); err != nil {
 		return err
 	}
-	home, err := s.lockRevision(r.Tx, in.PropertyID, nil)
+	home, err := s.LockRevision(r.Tx, in.PropertyID, nil)
 	if err != nil {
 		return err
 	}

@@ -108,7 +108,7 @@ type NumberMarks struct {
 // MarkNumber sets or clears the "wrong number" and "no SMS" flags of one of a home's phone numbers.
 func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyID string, m NumberMarks) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		r, err := s.lockRevision(tx, propertyID, &m.Version)
+		r, err := s.LockRevision(tx, propertyID, &m.Version)
 		if err != nil {
 			return err
 		}
@@ -126,7 +126,7 @@ func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyI
 			return err
 		}
 		for _, verb := range verbs {
-			if err := s.AuditHome(ctx, tx, caller, &r.Property, verb, ""); err != nil {
+			if err := s.AuditHome(ctx, tx, caller, model.EditRegistry, &r.Property, verb, ""); err != nil {
 				return err
 			}
 		}

@@ -63,7 +63,7 @@ func (s *Service) EnterOwnerPhone(ctx context.Context, caller model.Caller, prop
 		return NumberOutcome{}, errNotMobile
 	}
 	out, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (NumberOutcome, error) {
-		r, err := s.lockRevision(tx, propertyID, nil)
+		r, err := s.LockRevision(tx, propertyID, nil)
 		if err != nil {
 			return NumberOutcome{}, err
 		}

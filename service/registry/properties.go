@@ -273,24 +273,18 @@ type HomeRecord struct {
 
 // Home returns the masked record (房屋档案) of a home in the caller's area.
 func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (HomeRecord, error) {
-	return s.readSheet(s.DB.Read(ctx), caller, id)
-}
-
-func (s *Service) readSheet(db *gorm.DB, caller model.Caller, id string) (HomeRecord, error) {
+	db := s.DB.Read(ctx)
 	var p Property
 	query := "SELECT " + propertyColumns + " " + propertiesFrom + "p.id = ? AND e.area_code BETWEEN ?"
 	err := db.Raw(query, id, access.Area(caller.AreaCode)).Take(&p).Error
 	if err != nil {
 		return HomeRecord{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
 	}
-	rows, err := ReadOwners(db, []string{id})
+	r, err := s.readRevision(db, p.Property)
 	if err != nil {
 		return HomeRecord{}, err
 	}
-	h, err := s.DecryptHome(p.Property, rows[id])
-	if err != nil {
-		return HomeRecord{}, err
-	}
+	h := r.Before
 	return HomeRecord{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
 		NoteMasked: h.MaskedRemark(), SparePhonesMasked: h.MaskedSparePhones()}, nil
 }

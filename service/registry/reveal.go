@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/support/audit"
 )
 
 const reasonLimit = 500
@@ -66,14 +65,11 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller,
 		if err := tx.Raw(PropertyByID, propertyID).Take(&p).Error; err != nil {
 			return fmt.Errorf("reveal home %s: %w", propertyID, err)
 		}
-		owners, err := ReadOwners(tx, []string{propertyID})
+		r, err := s.readRevision(tx, p)
 		if err != nil {
 			return err
 		}
-		h, err := s.DecryptHome(p, owners[propertyID])
-		if err != nil {
-			return err
-		}
+		h := r.Before
 		out = RevealedHomeData{Certificate: h.Certificate, Note: h.Note, OtherPhones: h.SparePhones}
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
@@ -81,14 +77,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller,
 				Share: o.shareText(), Address: o.Address,
 			})
 		}
-		area, err := s.AreaOf(tx, p.EstateID)
-		if err != nil {
-			return err
-		}
-		return s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: model.RevealPerson, Verb: "owners", ObjectType: "property", ObjectID: propertyID,
-			AreaCode: area, Reason: reason,
-		})
+		return s.AuditHome(ctx, tx, caller, model.RevealPerson, &p, "owners", reason)
 	})
 	return out, err
 }

@@ -22,6 +22,21 @@ type Revision struct {
 	unbound  []string  // what follows from ending the bindings of a number that the change takes back
 }
 
+// NewRevision decrypts a stored home and its owners, and returns a revision in which nothing is changed yet.
+func (s *Service) NewRevision(p model.Property, owners []model.Owner) (*Revision, error) {
+	state, err := s.DecryptHome(p, owners)
+	return &Revision{Property: p, Owners: owners, Before: state, After: state}, err
+}
+
+// readRevision reads a stored home's owners, and returns a revision in which nothing is changed yet.
+func (s *Service) readRevision(db *gorm.DB, p model.Property) (*Revision, error) {
+	owners, err := ReadOwners(db, []string{p.ID})
+	if err != nil {
+		return nil, err
+	}
+	return s.NewRevision(p, owners[p.ID])
+}
+
 // ReviseHome prepares an edit of a home for saving. From the new state r.After it builds the home's row, the owners'
 // rows and the history entry, and puts them into r. It stores nothing.
 func (s *Service) ReviseHome(r *Revision) (err error) {
@@ -58,6 +73,26 @@ func (s *Service) saveOwners(tx *gorm.DB, revisions []*Revision) error {
 	}
 	if err := errors.Join(store.InsertAll(tx, added), UpdateRows(tx, changed)); err != nil {
 		return fmt.Errorf("change owners: %w", err)
+	}
+	return nil
+}
+
+// SaveRevisions stores a batch of revised homes, and the history entries of those that have one. It does not store
+// their owners.
+func SaveRevisions(tx *gorm.DB, revisions []*Revision) error {
+	var homes []model.Property
+	var history []model.PropertyChange
+	for _, r := range revisions {
+		homes = append(homes, r.Property)
+		if r.Entry.ID != "" {
+			history = append(history, r.Entry)
+		}
+	}
+	if err := UpdateRows(tx, homes); err != nil {
+		return fmt.Errorf("change homes: %w", err)
+	}
+	if err := store.InsertAll(tx, history); err != nil {
+		return fmt.Errorf("keep the history of homes: %w", err)
 	}
 	return nil
 }

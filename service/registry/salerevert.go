@@ -88,7 +88,7 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if err := r.ReadInput(&sales); err != nil {
 		return nil, err
 	}
-	v, err := s.lockRevision(r.Tx, sales[0].PropertyID, nil)
+	v, err := s.LockRevision(r.Tx, sales[0].PropertyID, nil)
 	if err != nil {
 		return nil, err
 	}

@@ -15,7 +15,6 @@ import (
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry/roster"
-	"gongdi/service/support/audit"
 )
 
 // OccupancyWords maps each kind of occupancy to the Chinese label shown to staff.
@@ -61,7 +60,7 @@ type OwnerAddress struct {
 // SetContacts stores a home's occupancy, its spare phone numbers and its owners' postal addresses.
 func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id string, c ContactChange) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		r, err := s.lockRevision(tx, id, c.Version)
+		r, err := s.LockRevision(tx, id, c.Version)
 		if err != nil {
 			return err
 		}
@@ -108,12 +107,7 @@ func (s *Service) saveContacts(ctx context.Context, tx *gorm.DB, caller model.Ca
 	if err := saveRevision(tx, r); err != nil {
 		return err
 	}
-	area, err := s.AreaOf(tx, r.Property.EstateID)
-	if err != nil {
-		return err
-	}
-	return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: right, Verb: "set_contacts",
-		ObjectType: "property", ObjectID: r.Property.ID, AreaCode: area})
+	return s.AuditHome(ctx, tx, caller, right, &r.Property, "set_contacts", "")
 }
 
 // DoorContacts holds the occupancy and postal address that staff learnt on a home visit. Omitted fields are left
@@ -136,7 +130,7 @@ func (s *Service) SetDoorContacts(ctx context.Context, caller model.Caller, home
 		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		r, err := s.lockRevision(tx, home.PropertyID, nil)
+		r, err := s.LockRevision(tx, home.PropertyID, nil)
 		if err != nil {
 			return err
 		}

@@ -44,7 +44,7 @@ func (s *Service) planTransfer(tx *gorm.DB, id string, t Transfer) (_ *Revision,
 	case t.On > quantity.DateOf(s.Now()):
 		return nil, fault.InvalidField("body.transferred_on", "过户日期不能晚于今天")
 	}
-	r, err := s.lockRevision(tx, id, t.Version)
+	r, err := s.LockRevision(tx, id, t.Version)
 	if err != nil {
 		return nil, err
 	}

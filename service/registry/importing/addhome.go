@@ -61,7 +61,7 @@ func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID str
 		if err := insertHome(tx, r); err != nil {
 			return "", err
 		}
-		return p.ID, s.AuditHome(ctx, tx, caller, &p, "add", reason)
+		return p.ID, s.AuditHome(ctx, tx, caller, model.EditRegistry, &p, "add", reason)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return registry.HomeRecord{}, ErrPropertyExists
@@ -168,6 +168,6 @@ func (s *Service) RemoveHome(ctx context.Context, caller model.Caller, id, reaso
 		if _, err := (removal{s, tx, ErrPropertyInUse}).deleteHomes("id", id, "owners", "property_changes"); err != nil {
 			return err
 		}
-		return s.AuditHome(ctx, tx, caller, p, "drop", p.Label+"："+reason)
+		return s.AuditHome(ctx, tx, caller, model.EditRegistry, p, "drop", p.Label+"："+reason)
 	})
 }

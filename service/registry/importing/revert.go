@@ -192,7 +192,7 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 	if err := r.RestoreOwners(r.tx, revisions); err != nil {
 		return err
 	}
-	if err := r.saveRevisions(revisions); err != nil {
+	if err := registry.SaveRevisions(r.tx, revisions); err != nil {
 		return err
 	}
 	for _, c := range changed {
@@ -206,11 +206,10 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 // reverseHome returns the revision that restores a home's earlier state. The argument before is that state, encrypted
 // as in the home's history.
 func (r *reversal) reverseHome(p model.Property, owners []model.Owner, before string) (*registry.Revision, error) {
-	now, err := r.DecryptHome(p, owners)
+	v, err := r.NewRevision(p, owners)
 	if err != nil {
 		return nil, err
 	}
-	v := &registry.Revision{Property: p, Owners: owners, Before: now}
 	if v.After, err = registry.DecryptState(r.Vault, before); err != nil {
 		return nil, err
 	}

@@ -1,7 +1,6 @@
 package importing
 
 import (
-	"fmt"
 	"slices"
 
 	"gongdi/model"
@@ -68,7 +67,7 @@ func (s *estateImport) updateHomes(lines []match) error {
 		return err
 	}
 	s.changedNumbers = append(s.changedNumbers, registry.ListChangedNumbers(revisions...)...)
-	return s.saveRevisions(revisions)
+	return registry.SaveRevisions(s.tx, revisions)
 }
 
 // compareLine merges an imported row into its stored home in memory, and returns the home's states before and after. If
@@ -77,12 +76,12 @@ func (s *estateImport) updateHomes(lines []match) error {
 // former owner's phone numbers.
 func (s *estateImport) compareLine(l match, p model.Property, owners []model.Owner,
 	past history, sellers registry.OwnerHistory) (*registry.Revision, error) {
-	before, err := s.DecryptHome(p, owners)
+	r, err := s.NewRevision(p, owners)
 	if err != nil {
 		return nil, err
 	}
+	before := r.Before
 	l.dropSellersPhones(before, sellers)
-	r := &registry.Revision{Property: p, Owners: owners, Before: before, After: before}
 	if l.commonRoom != "" && before.Use == model.UseCommon { // staff have already classified it as a common room
 		l.home.Use = model.UseCommon
 	}
@@ -118,22 +117,4 @@ func hasOwnOwner(h registry.HomeState) bool {
 	return slices.ContainsFunc(h.Owners, func(p registry.Person) bool {
 		return !rule.IsAllOwners(p.Name) && !rule.NamesNobody(p.Name)
 	})
-}
-
-// saveRevisions stores a batch of revised homes and their history entries. Their owners must already be stored.
-func (e *importRun) saveRevisions(revisions []*registry.Revision) error {
-	var homes []model.Property
-	var past []model.PropertyChange
-	for _, r := range revisions {
-		if homes = append(homes, r.Property); r.Entry.ID != "" {
-			past = append(past, r.Entry)
-		}
-	}
-	if err := registry.UpdateRows(e.tx, homes); err != nil {
-		return fmt.Errorf("change homes: %w", err)
-	}
-	if err := insertRows(e, past); err != nil {
-		return fmt.Errorf("keep the history of homes: %w", err)
-	}
-	return nil
 }

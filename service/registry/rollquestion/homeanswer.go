@@ -95,7 +95,7 @@ func (r *answering) enterOwnersAgain(h *home, earlier model.RollAnswer) error {
 
 // reviseHome applies edit to a home as a correction with the given reason, and stores the answer that caused it.
 func (r *answering) reviseHome(h *home, row model.RollAnswer, reason string, edit func(*registry.HomeState)) error {
-	revision, err := r.LockRevision(r.tx, h.ID)
+	revision, err := r.LockRevision(r.tx, h.ID, nil)
 	if err != nil {
 		return err
 	}
