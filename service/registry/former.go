@@ -65,7 +65,7 @@ func (s *Service) listSellers(r *endings.Run, sale homeSale) ([]FormerOwner, err
 		return nil, err
 	}
 	var sellers []FormerOwner
-	for _, p := range change.before.Owners {
+	for _, p := range change.Before.Owners {
 		if slices.Contains(sale.Sellers, p.ID) && p.Kind != model.OwnerOrganisation {
 			sellers = append(sellers, FormerOwner{ID: p.ID, NameMasked: p.MaskedName(), LeftOn: r.HappenedOn,
 				DiedOn: dead[p.ID], LacksDeath: r.Cause == CauseInheritance && len(dead) == 0, person: p, sale: sale, ending: r})
@@ -74,12 +74,12 @@ func (s *Service) listSellers(r *endings.Run, sale homeSale) ([]FormerOwner, err
 	return sellers, nil
 }
 
-func (s *Service) readChangeOf(db *gorm.DB, sale *homeSale) (ownerChange, error) {
+func (s *Service) readChangeOf(db *gorm.DB, sale *homeSale) (StateChange, error) {
 	var row model.PropertyChange
 	if err := db.Take(&row, "id = ?", sale.ChangeID).Error; err != nil {
-		return ownerChange{}, fmt.Errorf("read the history of home %s: %w", sale.PropertyID, err)
+		return StateChange{}, fmt.Errorf("read the history of home %s: %w", sale.PropertyID, err)
 	}
-	return s.decryptChange(&row)
+	return DecryptChange(s.Vault, &row)
 }
 
 func (sale *homeSale) readDeaths(db *gorm.DB) (map[string]quantity.Date, error) {

@@ -45,28 +45,21 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 	}
 	changes := make([]Change, 0, len(rows))
 	for _, row := range rows {
-		c := Change{
+		states, err := DecryptChange(s.Vault, &row)
+		if err != nil {
+			return nil, 0, err
+		}
+		changes = append(changes, Change{
 			ID: row.ID, Version: row.Version, StaffID: row.StaffID, ImportID: row.ImportID, Reason: row.Reason,
-			Fields: strings.Split(row.Fields, ","), At: row.At,
-		}
-		if c.Before, err = s.readState(row.BeforeState); err != nil {
-			return nil, 0, err
-		}
-		if c.After, err = s.readState(row.AfterState); err != nil {
-			return nil, 0, err
-		}
-		changes = append(changes, c)
+			Fields: strings.Split(row.Fields, ","), At: row.At, Before: maskState(states.Before), After: maskState(states.After),
+		})
 	}
 	return changes, total, nil
 }
 
-func (s *Service) readState(sealed string) (State, error) {
-	h, err := DecryptState(s.Vault, sealed)
-	if err != nil {
-		return State{}, err
-	}
+func maskState(h HomeState) State {
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,
 		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy, Note: h.MaskedRemark(),
-	}, nil
+	}
 }

@@ -123,17 +123,15 @@ func (h *Household) addOwners(v *vault.Vault, owners []model.Owner, dead map[str
 // addHistory adds the home's former owners and their periods of ownership to h. It derives them from the home's change
 // history, which must be ordered latest first.
 func (h *Household) addHistory(v *vault.Vault, changes []model.PropertyChange) error {
-	s := Service{Vault: v}
 	overwritten := map[string]string{} // early releases let a buyer be typed over the seller, under the same id
 	for _, c := range changes {
-		before, errBefore := DecryptState(s.Vault, c.BeforeState)
-		after, errAfter := DecryptState(s.Vault, c.AfterState)
-		if err := errors.Join(errBefore, errAfter); err != nil {
+		states, err := DecryptChange(v, &c)
+		if err != nil {
 			return err
 		}
 		var ids []string
-		for _, was := range before.Owners {
-			if now, stays := after.findOwner(was.ID); stays && was.Sound && now.differsInBoth(was) {
+		for _, was := range states.Before.Owners {
+			if now, stays := states.After.findOwner(was.ID); stays && was.Sound && now.differsInBoth(was) {
 				overwritten[was.ID] = fmt.Sprintf("%s-%d", was.ID, c.Version)
 			}
 			id := cmp.Or(overwritten[was.ID], was.ID)

@@ -31,17 +31,12 @@ func FindChangedNumbers(db *gorm.DB, v *vault.Vault, propertyIDs []string, since
 	if err := db.Raw(changesSince, propertyIDs, since).Scan(&history).Error; err != nil {
 		return nil, fmt.Errorf("read the recent changes of homes: %w", err)
 	}
-	s := &Service{Vault: v}
 	for _, c := range history {
-		before, err := DecryptState(s.Vault, c.BeforeState)
+		states, err := DecryptChange(v, &c)
 		if err != nil {
 			return nil, err
 		}
-		after, err := DecryptState(s.Vault, c.AfterState)
-		if err != nil {
-			return nil, err
-		}
-		if hasChangedNumber(before, after) {
+		if hasChangedNumber(states.Before, states.After) {
 			changed = append(changed, c.PropertyID)
 		}
 	}

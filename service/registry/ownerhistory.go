@@ -6,14 +6,16 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
 
 // OwnerHistory lists the changes of one home's owners, the oldest first.
-type OwnerHistory []ownerChange
+type OwnerHistory []StateChange
 
-type ownerChange struct{ before, after HomeState }
+// StateChange is a decrypted entry of a home's change history.
+type StateChange struct{ Before, After HomeState }
 
 // ReadOwnerHistories returns the histories of at most BatchSize homes, by home.
 func (s *Service) ReadOwnerHistories(db *gorm.DB, ids []string) (map[string]OwnerHistory, error) {
@@ -23,7 +25,7 @@ func (s *Service) ReadOwnerHistories(db *gorm.DB, ids []string) (map[string]Owne
 	}
 	histories := map[string]OwnerHistory{}
 	for _, row := range slices.Backward(rows) {
-		c, err := s.decryptChange(&row)
+		c, err := DecryptChange(s.Vault, &row)
 		if err != nil {
 			return nil, err
 		}
@@ -32,20 +34,21 @@ func (s *Service) ReadOwnerHistories(db *gorm.DB, ids []string) (map[string]Owne
 	return histories, nil
 }
 
-func (s *Service) decryptChange(row *model.PropertyChange) (c ownerChange, err error) {
-	if c.before, err = DecryptState(s.Vault, row.BeforeState); err != nil {
+// DecryptChange decrypts the two states in an entry of a home's change history.
+func DecryptChange(v *vault.Vault, row *model.PropertyChange) (c StateChange, err error) {
+	if c.Before, err = DecryptState(v, row.BeforeState); err != nil {
 		return c, err
 	}
-	c.after, err = DecryptState(s.Vault, row.AfterState)
+	c.After, err = DecryptState(v, row.AfterState)
 	return c, err
 }
 
 // hasOwnerLeft finds the oldest change in the history for which matches returns true. It reports whether somebody who
 // owned the home just before that change is no longer an owner today. Changes made while the home had no recorded
 // owners are skipped.
-func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
-	first := slices.IndexFunc(h, func(c ownerChange) bool { return len(c.before.Owners) > 0 && matches(c) })
-	return first >= 0 && len(RemovedOwners(h[first].before, h[len(h)-1].after)) > 0
+func (h OwnerHistory) hasOwnerLeft(matches func(StateChange) bool) bool {
+	first := slices.IndexFunc(h, func(c StateChange) bool { return len(c.Before.Owners) > 0 && matches(c) })
+	return first >= 0 && len(RemovedOwners(h[first].Before, h[len(h)-1].After)) > 0
 }
 
 // hasOwnerLeftSince reports whether an owner has been removed from the home since its remark (备注) began to suggest a
@@ -54,8 +57,8 @@ func (h OwnerHistory) hasOwnerLeft(matches func(ownerChange) bool) bool {
 // removed the owner.
 func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 	hasHint := func(state HomeState) bool { return slices.Contains(rule.FindHints(state.Note), hint) }
-	return h.hasOwnerLeft(func(c ownerChange) bool {
-		return hasHint(c.before) || hint.Kind == rule.HintSale && hasHint(c.after)
+	return h.hasOwnerLeft(func(c StateChange) bool {
+		return hasHint(c.Before) || hint.Kind == rule.HintSale && hasHint(c.After)
 	})
 }
 
@@ -63,5 +66,5 @@ func (h OwnerHistory) hasOwnerLeftSince(hint rule.Hint) bool {
 // before which the number was among the home's extra phone numbers (listed under no owner's name). The result is true
 // if one of the owners from just before that change no longer owns the home.
 func (h OwnerHistory) IsSellersPhone(phone string) bool {
-	return h.hasOwnerLeft(func(c ownerChange) bool { return slices.Contains(c.before.SparePhones, phone) })
+	return h.hasOwnerLeft(func(c StateChange) bool { return slices.Contains(c.Before.SparePhones, phone) })
 }

@@ -96,8 +96,8 @@ func (s *Service) planSaleRevert(r *endings.Run) (*Revision, error) {
 	if err != nil {
 		return nil, err
 	}
-	before := change.before
-	after := change.after
+	before := change.Before
+	after := change.After
 	dead, err := ReadDeaths(r.Tx, []string{v.Property.ID})
 	if err != nil {
 		return nil, err

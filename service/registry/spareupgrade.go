@@ -86,20 +86,20 @@ func (s *Service) splitRemarks(p *model.Property, rows []model.PropertyChange) (
 		h.SparePhones = slices.DeleteFunc(h.SparePhones, past.IsSellersPhone)
 	}
 	for _, row := range rows {
-		c, err := s.decryptChange(&row)
+		c, err := DecryptChange(s.Vault, &row)
 		if err != nil {
 			return nil, err
 		}
-		hasNumbers := strings.Contains(c.before.Note+c.after.Note, sparePhonesLead)
-		split(&c.before)
-		if !EqualOwners(c.before.Owners, c.after.Owners) {
+		hasNumbers := strings.Contains(c.Before.Note+c.After.Note, sparePhonesLead)
+		split(&c.Before)
+		if !EqualOwners(c.Before.Owners, c.After.Owners) {
 			past = append(past, c)
 		}
 		if !hasNumbers {
 			continue
 		}
-		split(&c.after)
-		entry, err := s.newChange(p, c.before, c.after)
+		split(&c.After)
+		entry, err := s.newChange(p, c.Before, c.After)
 		if err != nil {
 			return nil, err
 		}

@@ -157,8 +157,8 @@ func (s *estateImport) collectPastHoldings() error {
 func (s *estateImport) addPastHoldings(stored *storedHome, past history) {
 	seen := map[string]bool{}
 	for _, c := range slices.Backward(past) {
-		seen[s.newHolding(s.site, stored.place(), c.after).fingerprint()] = true
-		if h := s.newHolding(s.site, stored.place(), c.before); h.area > 0 && h.names != nil && !seen[h.fingerprint()] {
+		seen[s.newHolding(s.site, stored.place(), c.After).fingerprint()] = true
+		if h := s.newHolding(s.site, stored.place(), c.Before); h.area > 0 && h.names != nil && !seen[h.fingerprint()] {
 			h.ids = [3]string{stored.BuildingID, stored.UnitID, stored.ID}
 			s.pastHoldings = append(s.pastHoldings, h)
 		}

@@ -17,10 +17,10 @@ import (
 
 // pastChange is a decrypted entry of a home's history.
 type pastChange struct {
-	before, after registry.HomeState
-	manual        bool
-	death         bool // the entry represents a recorded death, which changes no value
-	afterFile     bool // the change was made after this same file was first imported
+	registry.StateChange
+	manual    bool
+	death     bool // the entry represents a recorded death, which changes no value
+	afterFile bool // the change was made after this same file was first imported
 }
 
 // history lists the changes of one home, the oldest first.
@@ -38,10 +38,7 @@ func (e *importRun) readHistories(ids []string) (map[string]history, error) {
 	for _, row := range rows {
 		c := pastChange{manual: row.ImportID == "", afterFile: e.firstImport != nil && !row.At.Before(*e.firstImport)}
 		var err error
-		if c.before, err = registry.DecryptState(e.Vault, row.BeforeState); err != nil {
-			return nil, err
-		}
-		if c.after, err = registry.DecryptState(e.Vault, row.AfterState); err != nil {
+		if c.StateChange, err = registry.DecryptChange(e.Vault, &row); err != nil {
 			return nil, err
 		}
 		histories[row.PropertyID] = append(histories[row.PropertyID], c)
@@ -55,7 +52,7 @@ func (e *importRun) findBereaved(past map[string]history) (map[string]bool, erro
 	homeOf, bereaved := map[string]string{}, map[string]bool{}
 	for id, h := range past {
 		for _, c := range h {
-			for _, p := range slices.Concat(c.before.Owners, c.after.Owners) {
+			for _, p := range slices.Concat(c.Before.Owners, c.After.Owners) {
 				homeOf[p.ID] = id
 			}
 		}
@@ -81,8 +78,9 @@ func (e *importRun) readEdits(ids []string) (map[string]history, error) {
 	}
 	bereaved, err := e.findBereaved(past)
 	for id, h := range past {
-		if now := h[len(h)-1].after; bereaved[id] {
-			past[id] = append(h, pastChange{before: now, after: now, death: true, afterFile: e.firstImport != nil})
+		if now := h[len(h)-1].After; bereaved[id] {
+			unchanged := registry.StateChange{Before: now, After: now}
+			past[id] = append(h, pastChange{StateChange: unchanged, death: true, afterFile: e.firstImport != nil})
 		} else if !slices.ContainsFunc(h, func(c pastChange) bool { return c.manual }) {
 			delete(past, id)
 		}
@@ -98,7 +96,7 @@ type sameValue func(a, b registry.HomeState) bool
 // field.
 func (h history) untilEdit(same sameValue) history {
 	for i, c := range slices.Backward(h) {
-		if c.manual && !same(c.before, c.after) {
+		if c.manual && !same(c.Before, c.After) {
 			return h[:i+1]
 		}
 	}
@@ -111,10 +109,10 @@ func (h history) untilEdit(same sameValue) history {
 //   - the home had the value before;
 //   - the same file was already imported before that change.
 func (h history) supersedes(agrees func(registry.HomeState) bool) bool {
-	if len(h) == 0 || agrees(h[len(h)-1].after) {
+	if len(h) == 0 || agrees(h[len(h)-1].After) {
 		return false
 	}
-	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.before) })
+	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool { return agrees(c.Before) })
 }
 
 // dropOutdated keeps the import of an old owners' list from undoing a clerk's edits. It returns the home's imported
@@ -181,18 +179,18 @@ func (h history) namesFormerOwners(listed, corrected []registry.Person) bool {
 	if !h[len(h)-1].death {
 		h = h.untilEdit(func(a, b registry.HomeState) bool { return registry.EqualOwners(a.Owners, b.Owners) })
 	}
-	if len(h) == 0 || samePeople(corrected, h[len(h)-1].after.Owners) {
+	if len(h) == 0 || samePeople(corrected, h[len(h)-1].After.Owners) {
 		return false
 	}
 	var others []registry.Person
-	for i, known := range matchPeople(corrected, h[len(h)-1].after.Owners) {
+	for i, known := range matchPeople(corrected, h[len(h)-1].After.Owners) {
 		if known == nil {
 			others = append(others, listed[i])
 		}
 	}
 	return h[len(h)-1].afterFile || slices.ContainsFunc(h, func(c pastChange) bool {
-		return samePeople(listed, c.before.Owners) || samePeople(corrected, c.before.Owners) ||
-			sharePerson(others, c.before.Owners)
+		return samePeople(listed, c.Before.Owners) || samePeople(corrected, c.Before.Owners) ||
+			sharePerson(others, c.Before.Owners)
 	})
 }
 
@@ -242,11 +240,11 @@ func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value 
 		return is == nil || was != nil && value(*was) == value(*is)
 	})
 	agrees := func(p registry.Person) bool { return value(p) == value(listed) }
-	if len(h) == 0 || agrees(*findOwner(h[len(h)-1].after.Owners, ownerID)) {
+	if len(h) == 0 || agrees(*findOwner(h[len(h)-1].After.Owners, ownerID)) {
 		return false
 	}
 	return h[len(h)-1].afterFile ||
-		slices.ContainsFunc(h, func(c pastChange) bool { return slices.ContainsFunc(c.before.Owners, agrees) })
+		slices.ContainsFunc(h, func(c pastChange) bool { return slices.ContainsFunc(c.Before.Owners, agrees) })
 }
 
 // identifyOwners matches the owners in an imported list (listed) to a home's owners in the database (stored). It
@@ -255,7 +253,7 @@ func (h history) isOutdatedDetail(ownerID string, listed registry.Person, value 
 func (h history) identifyOwners(stored, listed []registry.Person) []*registry.Person {
 	found := matchPeople(listed, stored)
 	for _, c := range slices.Backward(h) {
-		for i, then := range matchPeople(listed, c.before.Owners) {
+		for i, then := range matchPeople(listed, c.Before.Owners) {
 			if then == nil || found[i] != nil {
 				continue
 			}

@@ -206,9 +206,9 @@ func (s *estateImport) measureLikeness(l *line, h *storedHome) (likeness int, _ 
 	if err != nil {
 		return 0, err
 	}
-	for _, c := range append(past[h.ID], pastChange{before: now}) {
-		if sharePerson(l.home.Owners, c.before.Owners) {
-			if likeness = 1; registry.EqualValues(l.home.Area, c.before.Area) {
+	for _, c := range append(past[h.ID], pastChange{StateChange: registry.StateChange{Before: now}}) {
+		if sharePerson(l.home.Owners, c.Before.Owners) {
+			if likeness = 1; registry.EqualValues(l.home.Area, c.Before.Area) {
 				return 2, nil
 			}
 		}

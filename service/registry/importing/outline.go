@@ -113,11 +113,11 @@ func (st *storedEstate) findOutlinedLeft() map[string]*storedHome {
 // The owners count as entered by hand if an import created the home without owners or floor area, and no import has
 // changed its owners since. Such an owner's absence from the imported list is no evidence of a sale.
 func (h history) dropsFirstOwners(stored, merged []registry.Person) bool {
-	first := h[0].before
+	first := h[0].Before
 	if len(first.Owners) > 0 || first.Incomplete != string(roster.AreaMissing) {
 		return false
 	}
 	return slices.Contains(matchPeople(stored, merged), nil) && !slices.ContainsFunc(h, func(c pastChange) bool {
-		return !c.manual && !registry.EqualOwners(c.before.Owners, c.after.Owners)
+		return !c.manual && !registry.EqualOwners(c.Before.Owners, c.After.Owners)
 	})
 }

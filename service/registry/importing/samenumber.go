@@ -117,7 +117,7 @@ func (s *estateImport) dropOtherSpaces(l *openLine, candidates []*candidate) ([]
 				return nil, err
 			}
 			if slices.ContainsFunc(past[h.ID], func(p pastChange) bool {
-				return p.manual && p.before.Use == l.home.Use && registry.EqualValues(p.before.Area, l.home.Area)
+				return p.manual && p.Before.Use == l.home.Use && registry.EqualValues(p.Before.Area, l.home.Area)
 			}) {
 				corrected = append(corrected, c)
 			}
