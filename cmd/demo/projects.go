@@ -76,8 +76,8 @@ func (s *Street) createProject(ctx context.Context, estate string) (*model.Proje
 // demo's owners' list gives none.
 func (s *Street) completeRegistry(ctx context.Context, estate string) error {
 	const reason = "房产档案"
-	_, err := s.Registry.SetEstateDates(ctx, s.clerk, s.estates[estate],
-		registry.Dates{BuiltYear: new(1992), Reason: reason})
+	_, _, err := s.Registry.ChangeEstate(ctx, s.clerk, s.estates[estate],
+		registry.EstateChange{Dates: registry.Dates{BuiltYear: new(1992), Reason: reason}}, false)
 	if err != nil {
 		return err
 	}

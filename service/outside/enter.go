@@ -39,7 +39,7 @@ type Service struct {
 // Enter validates the record of a vote, survey or publicity period held offline (线下登记), and stores it for a second
 // clerk to confirm. It also returns a warning if the record's totals differ from the registry of homes.
 func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRun bool) (*endings.View, string, error) {
-	place, err := s.findPlace(ctx, caller, e.ScopeType, e.ScopeID)
+	place, err := s.Registry.PlaceInArea(ctx, caller, string(e.ScopeType), e.ScopeID)
 	if errors.Is(err, fault.ErrNotFound) {
 		return nil, "", fault.InvalidField("body.scope.id", "没有找到，或者不在您的辖区之内")
 	}
@@ -61,15 +61,6 @@ func (s *Service) Enter(ctx context.Context, caller model.Caller, e Entry, dryRu
 	view, err := s.Endings.Submit(ctx, caller, endings.Request{Kind: KindRecorded, On: e.EndedOn, FileIDs: e.FileIDs,
 		Reason: strings.Join(record.ListFacts(), "；") + "（" + way.OutsideMark + "）", Input: record}, dryRun)
 	return view, warning, err
-}
-
-func (s *Service) findPlace(ctx context.Context, caller model.Caller, scope model.ScopeType,
-	id string) (*registry.Place, error) {
-	place, err := s.Registry.PlaceOf(ctx, string(scope), id)
-	if err == nil && !caller.Covers(place.AreaCode) {
-		return nil, fault.ErrNotFound
-	}
-	return place, err
 }
 
 // PlanFinder finds the lift plan that a stairwell's new record of an offline vote or publicity period (线下登记) is about,

@@ -34,7 +34,7 @@ func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
 // ReadSize returns the registry's totals for an estate or stairwell in the caller's area. The entry form suggests them
 // as an offline record's totals.
 func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model.ScopeType, id string) (Size, error) {
-	place, err := s.findPlace(ctx, caller, scope, id)
+	place, err := s.Registry.PlaceInArea(ctx, caller, string(scope), id)
 	if err != nil {
 		return Size{}, err
 	}

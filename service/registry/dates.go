@@ -8,7 +8,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/corrections"
@@ -25,17 +24,7 @@ type Dates struct {
 
 const setDates = "UPDATE estates SET built_year = ?, accepted_on = ? WHERE id = ?"
 
-// SetEstateDates sets the year in which an estate was built and the date on which its renovation was accepted (竣工验收).
-func (s *Service) SetEstateDates(ctx context.Context, caller model.Caller, id string, d Dates) (*model.Estate, error) {
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Estate, error) {
-		e, err := store.LockOne[model.Estate](s.DB, tx, "estate", "estates", id)
-		if err != nil {
-			return nil, err
-		}
-		return e, s.setEstateDates(ctx, tx, caller, e, d)
-	})
-}
-
+// setEstateDates sets the year in which an estate was built and the date on which its renovation was accepted (竣工验收).
 func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.Caller, e *model.Estate,
 	d Dates) error {
 	reason, err := CheckReason(d.Reason)

@@ -61,3 +61,12 @@ func (s *Service) PlaceOf(ctx context.Context, kind, id string) (*Place, error) 
 	}
 	return store.One[Place](s.DB.Read(ctx), kind+" "+id, query, id)
 }
+
+// PlaceInArea is PlaceOf for a member of staff. It returns fault.ErrNotFound if the place is outside the caller's area.
+func (s *Service) PlaceInArea(ctx context.Context, caller model.Caller, kind, id string) (*Place, error) {
+	place, err := s.PlaceOf(ctx, kind, id)
+	if err != nil {
+		return nil, err
+	}
+	return place, CheckArea(caller, place.AreaCode)
+}

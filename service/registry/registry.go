@@ -10,7 +10,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
@@ -92,10 +91,7 @@ func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query,
 	if err != nil {
 		return fmt.Errorf("find where %s lies: %w", id, store.NotFound(err))
 	}
-	if !caller.Covers(p.AreaCode) {
-		return fault.ErrNotFound
-	}
-	return nil
+	return CheckArea(caller, p.AreaCode)
 }
 
 // CheckEstateInArea returns a not-found error unless the estate lies in the caller's area.

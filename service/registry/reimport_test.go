@@ -105,7 +105,8 @@ func TestTakingAnImportBackKeepsACorrectedYear(t *testing.T) {
 		undated.year = ""
 		o.enter(undated)
 		dated := o.later(importing.ImportOptions{}, home("101").owned("李某某", li))
-		_, err := o.SetEstateDates(o.ctx, street, dated.Estates[0].ID, registry.Dates{BuiltYear: ptr(1988), Reason: "查档"})
+		_, _, err := o.ChangeEstate(o.ctx, street, dated.Estates[0].ID,
+			registry.EstateChange{Dates: registry.Dates{BuiltYear: ptr(1988), Reason: "查档"}}, false)
 		o.must(err)
 		o.must(o.revert(dated.ID))
 		if o.number("SELECT COUNT(*) FROM estates WHERE built_year = 1988") != 1 {

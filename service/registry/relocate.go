@@ -72,9 +72,9 @@ func FollowEstate(tables string, follow func(*endings.Run, Relocation) error) en
 
 // ChangeEstate sets an estate's dates, name and community, and the source of its homes' floor areas. The returned
 // change event (变更登记) is nil if the name and community are unchanged.
-func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller model.Caller, id string,
-	c EstateChange, dryRun bool) (e *model.Estate, _ *endings.View, _ error) {
-	view, err := log.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (_ *endings.View, err error) {
+func (s *Service) ChangeEstate(ctx context.Context, caller model.Caller, id string, c EstateChange,
+	dryRun bool) (e *model.Estate, _ *endings.View, _ error) {
+	view, err := s.Endings.Transact(ctx, dryRun, func(ctx context.Context, tx *gorm.DB) (_ *endings.View, err error) {
 		if e, err = s.lockForRelocation(tx, caller, id); err != nil {
 			return nil, err
 		}
@@ -94,7 +94,7 @@ func (s *Service) ChangeEstate(ctx context.Context, log *endings.Service, caller
 		if m.To.AreaCode != m.From.AreaCode {
 			q.Kind = EstateMoved
 		}
-		return log.Record(ctx, tx, caller, q)
+		return s.Endings.Record(ctx, tx, caller, q)
 	})
 	if err == nil && !dryRun { // read the estate again, because a repeated request changes nothing
 		e, err = store.One[model.Estate](s.DB.Read(ctx), "estate "+id, "SELECT * FROM estates WHERE id = ?", id)

@@ -48,11 +48,8 @@ func (s *Service) RevealBuilding(ctx context.Context, caller model.Caller, build
 	if err != nil {
 		return nil, err
 	}
-	place, err := s.PlaceOf(ctx, string(model.PlaceBuilding), buildingID)
+	place, err := s.PlaceInArea(ctx, caller, string(model.PlaceBuilding), buildingID)
 	if err != nil {
-		return nil, err
-	}
-	if err := CheckArea(caller, place.AreaCode); err != nil {
 		return nil, err
 	}
 	line := audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "building_contacts", ObjectType: "property",

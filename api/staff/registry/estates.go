@@ -74,7 +74,7 @@ func (h *handlers) changeEstate(ctx context.Context, in *struct {
 	if in.Body.AreaSource != "" || len(in.Body.Homes) > 0 {
 		change.Areas = &registry.AreaSourcing{Source: in.Body.AreaSource, Homes: in.Body.Homes}
 	}
-	e, ending, err := h.Registry.ChangeEstate(ctx, h.Endings, api.Caller(ctx), in.ID, change, in.DryRun)
+	e, ending, err := h.Registry.ChangeEstate(ctx, api.Caller(ctx), in.ID, change, in.DryRun)
 	if err != nil {
 		return nil, err
 	}

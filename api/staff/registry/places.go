@@ -7,7 +7,6 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/events"
-	"gongdi/service/registry"
 	"gongdi/service/registry/places"
 	"gongdi/service/support/endings"
 )
@@ -30,11 +29,8 @@ func (h *handlers) registerPlaces(a *api.API) {
 // onPlace extends the route with a check that the building or stairwell in the path is in the caller's area.
 func (h *handlers) onPlace(level model.PlaceType, r api.Route) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		p, err := h.Registry.PlaceOf(ctx, string(level), param("id"))
-		if err != nil {
-			return err
-		}
-		return registry.CheckArea(caller, p.AreaCode)
+		_, err := h.Registry.PlaceInArea(ctx, caller, string(level), param("id"))
+		return err
 	}
 	return r
 }
