@@ -12,7 +12,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/service/support/messages"
 )
 
 // Errors returned when staff enter an owner's phone number.
@@ -161,11 +160,7 @@ func (s *Service) notifyOfNumber(tx *gorm.DB, r *Revision, at int) error {
 	if err != nil {
 		return err
 	}
-	var told []model.InboxMessage
-	for _, b := range others {
-		told = append(told, b.newMessage(MessageOwnersChanged, textNumberTyped).For([]string{b.ResidentID}, s.Now())...)
-	}
-	return messages.SendAll(tx, told)
+	return notifyAccounts(tx, others, MessageOwnersChanged, textNumberTyped, s.Now())
 }
 
 // findNumberBeforeOwnEntries returns the phone number that an owner had before the calling clerk's own recent edits. It

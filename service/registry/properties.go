@@ -294,13 +294,14 @@ func maskOwners(people []Person) []Owner {
 	for _, p := range people {
 		owners = append(owners, Owner{
 			ID: p.ID, Kind: p.Kind, Name: p.MaskedName(), Document: rule.MaskDocument(p.Document),
-			DocumentKind: p.DocumentKind, Sound: p.Sound, Phone: rule.MaskPhone(p.Phone), Share: p.shareText(),
+			DocumentKind: p.DocumentKind, Sound: p.Sound, Phone: rule.MaskPhone(p.Phone), Share: p.ShareText(),
 		})
 	}
 	return owners
 }
 
-func (p Person) shareText() string {
+// ShareText returns the share of the home as a fraction, such as 1/2, or "" if it is unknown.
+func (p Person) ShareText() string {
 	if p.ShareDen == 0 {
 		return ""
 	}

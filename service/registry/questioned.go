@@ -9,7 +9,6 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/service/support/messages"
 )
 
 // ErrOwnerQuestioned is returned on an attempt to verify an account as an owner whom a newer list calls a tenant.
@@ -39,10 +38,8 @@ func (s *Service) QuestionOwner(tx *gorm.DB, q model.QuestionedOwner) error {
 		return err
 	}
 	var d Departure
-	var told []model.InboxMessage
 	for _, b := range bound {
 		d.AddBinding(&b.Binding, false)
-		told = append(told, b.newMessage(messageReopened, textQuestioned).For([]string{b.ResidentID}, s.Now())...)
 	}
 	reopened, err := json.Marshal(d)
 	if err != nil {
@@ -55,7 +52,7 @@ func (s *Service) QuestionOwner(tx *gorm.DB, q model.QuestionedOwner) error {
 	if err := tx.Exec(reopenTies, d.listBindings(false)).Error; err != nil {
 		return fmt.Errorf("reopen the bindings of owner %s: %w", q.OwnerID, err)
 	}
-	return messages.SendAll(tx, told)
+	return notifyAccounts(tx, bound, messageReopened, textQuestioned, s.Now())
 }
 
 // ConfirmOwners records that questioned owners are owners after all, and restores their bindings.

@@ -74,7 +74,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller,
 		for _, o := range h.Owners {
 			out.Owners = append(out.Owners, RevealedOwner{
 				ID: o.ID, Kind: o.Kind, Name: o.Name, Document: o.Document, DocumentKind: o.DocumentKind, Phone: o.Phone,
-				Share: o.shareText(), Address: o.Address,
+				Share: o.ShareText(), Address: o.Address,
 			})
 		}
 		return s.AuditHome(ctx, tx, caller, model.RevealPerson, &p, "owners", reason)

@@ -95,7 +95,7 @@ func (s *Service) readBuildingContacts(tx *gorm.DB, place *Place) (homes []Revea
 		home := RevealedHome{PropertyID: id, Note: rule.MaskRemarkDocuments(states[id].Note),
 			DeathInNote: slices.Contains(hinted, id)}
 		for _, o := range contacts[id].Owners {
-			home.addOwner(o)
+			home.Owners = append(home.Owners, RevealedContact{Name: o.Name, Phones: o.listUnflaggedPhones()})
 		}
 		if err := s.addDeceased(tx, &home, states[id], contacts[id].Owners); err != nil {
 			return nil, err
@@ -105,14 +105,14 @@ func (s *Service) readBuildingContacts(tx *gorm.DB, place *Place) (homes []Revea
 	return homes, nil
 }
 
-func (h *RevealedHome) addOwner(o OwnerContact) {
-	owner := RevealedContact{Name: o.Name}
+// listUnflaggedPhones returns the owner's phone numbers, without those that are flagged as wrong.
+func (o OwnerContact) listUnflaggedPhones() (phones []string) {
 	for _, n := range o.Numbers {
 		if !n.Wrong {
-			owner.Phones = append(owner.Phones, n.Phone)
+			phones = append(phones, n.Phone)
 		}
 	}
-	h.Owners = append(h.Owners, owner)
+	return phones
 }
 
 // addDeceased adds to h the names of the owners whose death is recorded. If all the owners are dead, it also adds the
@@ -134,11 +134,7 @@ func (s *Service) addDeceased(tx *gorm.DB, h *RevealedHome, state HomeState, liv
 	if err := readMarks(tx, holder); err != nil {
 		return fmt.Errorf("read the marks of home %s: %w", h.PropertyID, err)
 	}
-	for _, n := range holder[0].Numbers {
-		if !n.Wrong {
-			h.OtherPhones = append(h.OtherPhones, n.Phone)
-		}
-	}
+	h.OtherPhones = holder[0].listUnflaggedPhones()
 	return nil
 }
 

@@ -45,7 +45,7 @@ func (s *Service) unbindTypedNumbers(ctx context.Context, tx *gorm.DB, caller mo
 
 // findBindingsToUnbind returns the ids of the bindings that unbindTypedNumbers ends for r, one for each account.
 func (s *Service) findBindingsToUnbind(tx *gorm.DB, r *Revision) (ids []string, _ error) {
-	losers := r.listOwnersLosingNumber()
+	losers := r.ListOwnersLosingNumber()
 	if len(losers) == 0 {
 		return nil, nil
 	}
@@ -75,8 +75,8 @@ func (s *Service) findBindingsToUnbind(tx *gorm.DB, r *Revision) (ids []string, 
 	return ids, nil
 }
 
-// listOwnersLosingNumber returns the owners who stay on the list but lose their number, as they were before r.
-func (r *Revision) listOwnersLosingNumber() (losers []Person) {
+// ListOwnersLosingNumber returns the owners who stay on the list but lose their number, as they were before r.
+func (r *Revision) ListOwnersLosingNumber() (losers []Person) {
 	for _, was := range r.Before.Owners {
 		if now, stays := r.After.findOwner(was.ID); stays && was.Phone != "" && now.Phone != was.Phone {
 			losers = append(losers, was)

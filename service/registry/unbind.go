@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -34,6 +35,15 @@ func readBindings(tx *gorm.DB, where string, args ...any) (rows []labelledBindin
 
 func (b *labelledBinding) newMessage(kind, format string) messages.Notification {
 	return NewNotification(kind, b.ID, fmt.Sprintf(format, b.Label))
+}
+
+// notifyAccounts sends each binding's account a message of the given kind. format takes the label of the home.
+func notifyAccounts(tx *gorm.DB, bound []labelledBinding, kind, format string, now time.Time) error {
+	var told []model.InboxMessage
+	for _, b := range bound {
+		told = append(told, b.newMessage(kind, format).For([]string{b.ResidentID}, now)...)
+	}
+	return messages.SendAll(tx, told)
 }
 
 // DescribeBinding returns the masked name and phone number of a bound resident, for display to staff.
@@ -188,11 +198,7 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 	if err := tx.Exec(reopenTies, ids).Error; err != nil {
 		return nil, fmt.Errorf("reopen bindings: %w", err)
 	}
-	var told []model.InboxMessage
-	for _, b := range rows {
-		told = append(told, b.newMessage(messageReopened, textReopened).For([]string{b.ResidentID}, s.Now())...)
-	}
-	return rows, messages.SendAll(tx, told)
+	return rows, notifyAccounts(tx, rows, messageReopened, textReopened, s.Now())
 }
 
 // RestoreReopened undoes the effect of an owners' list import on account-to-home links (绑定) and representations (代表资格):
@@ -307,16 +313,13 @@ func NotifyOwners(applied, reverted string) endings.Consequence {
 			if err != nil {
 				return err
 			}
-			var told []model.InboxMessage
-			for _, b := range owners {
-				if !slices.ContainsFunc(d.Bindings, func(past PastBinding) bool { return past.ID == b.ID }) {
-					told = append(told, b.newMessage(MessageOwnersChanged, text).For([]string{b.ResidentID}, r.Now)...)
-				}
+			others := slices.DeleteFunc(owners, func(b labelledBinding) bool {
+				return slices.ContainsFunc(d.Bindings, func(past PastBinding) bool { return past.ID == b.ID })
+			})
+			if len(others) > 0 {
+				r.Describe("在手机的“消息”里通知其他 %d 位已绑定的产权人", len(others))
 			}
-			if len(told) > 0 {
-				r.Describe("在手机的“消息”里通知其他 %d 位已绑定的产权人", len(told))
-			}
-			return messages.SendAll(r.Tx, told)
+			return notifyAccounts(r.Tx, others, MessageOwnersChanged, text, r.Now)
 		})
 	}
 	return endings.Consequence{Apply: notify(applied), Revert: notify(reverted)}

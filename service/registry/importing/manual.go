@@ -218,7 +218,7 @@ func (h history) dropOutdatedDetails(stored, listed []registry.Person) []registr
 		if outdated(func(p registry.Person) string { return p.Address }) {
 			o.Address = now.Address
 		}
-		oldShares = oldShares || outdated(shareOf)
+		oldShares = oldShares || outdated(registry.Person.ShareText)
 	}
 	if oldShares && samePeople(owners, stored) { // shares must add up, so keep all the stored ones
 		for i := range owners {

@@ -2,7 +2,6 @@ package importing
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -79,10 +78,7 @@ func (s *estateImport) reportUpdated(r *registry.Revision) error {
 	s.changes.Updated++
 	s.told.noteChange(r)
 	s.listHome(HomeUpdated, r.Property.ID, r.Property.Label, r.Before, r.After)
-	if s.listed[HomeUpdated] > homesListed || !slices.ContainsFunc(r.Before.Owners, func(was registry.Person) bool {
-		now := findOwner(r.After.Owners, was.ID)
-		return now != nil && was.Phone != "" && now.Phone != was.Phone
-	}) {
+	if s.listed[HomeUpdated] > homesListed || len(r.ListOwnersLosingNumber()) == 0 {
 		return nil
 	}
 	sentences, err := s.DescribeOldPhones(s.tx, r)
@@ -150,7 +146,7 @@ func compareOwners(stored, listed []registry.Person) (found []Difference) {
 		add(was.Document != is.Document, "证件号码", rule.MaskDocument(was.Document), rule.MaskDocument(is.Document))
 		add(was.Phone != is.Phone, "电话", rule.MaskPhone(was.Phone), rule.MaskPhone(is.Phone))
 		add(was.Address != is.Address, "通讯地址", registry.MaskAddress(was.Address), registry.MaskAddress(is.Address))
-		add(shareOf(*was) != shareOf(is), "份额", shareOf(*was), shareOf(is))
+		add(was.ShareText() != is.ShareText(), "份额", was.ShareText(), is.ShareText())
 	}
 	return found
 }
@@ -172,13 +168,6 @@ func listNewAddresses(stored, listed registry.HomeState) (found []Difference) {
 		found = append(found, d)
 	}
 	return found
-}
-
-func shareOf(p registry.Person) string {
-	if p.ShareDen == 0 {
-		return ""
-	}
-	return fmt.Sprintf("%d/%d", p.ShareNum, p.ShareDen)
 }
 
 func areaText(h registry.HomeState) string {
