@@ -12,7 +12,7 @@ import (
 const backupVerified = "state = 'verified'"
 
 // writes of bindings, which name the status itself, and orders, which give no right.
-var writes = regexp.MustCompile(`ORDER BY b\.status|UPDATE bindings|tiesToGone|familyBindings|PendingOrVerified|b\.status IN \('pending', 'verified'\)`)
+var writes = regexp.MustCompile(`ORDER BY b\.status|UPDATE bindings|tiesToGone|familyBindings|b\.status IN \('pending', 'verified'\)`)
 
 // TestOneConditionSaysWhoIsBound reads every query of the program: whichever
 // asks who is bound to a home asks by ActiveBinding.

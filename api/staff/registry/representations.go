@@ -140,7 +140,7 @@ func (h *handlers) representationPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	return in.Show(ctx, h.Files, h.Representations.PapersOfRepresentation(in.ID), in.FileID)
+	return in.Show(ctx, h.Files, representation.Papers(in.ID), in.FileID)
 }
 
 type barredBody struct {

@@ -115,12 +115,6 @@ func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	return s.Identity.Phone(ctx, c.PhoneCode)
 }
 
-// SQL queries on the links between residents' accounts and homes (绑定).
-const (
-	PendingOrVerified = `SELECT * FROM bindings WHERE status IN ('pending', 'verified')
-AND resident_id = ? AND property_id = ? ORDER BY id`
-)
-
 // bindHome stores a binding request. It locks the resident and then the home, so that failed attempts are counted
 // exactly even under concurrent requests.
 func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (View, error) {
@@ -153,10 +147,7 @@ func (s *Service) bindHome(ctx context.Context, tx *gorm.DB, c claim) (View, err
 		return View{}, err
 	}
 	b.EstateID = p.EstateID
-	if err := s.storeBinding(tx, b, c.home.standing); err != nil { // matchClaim verifies no questioned owner
-		return View{}, err
-	}
-	if err := s.notifyOtherOwners(tx, b, p.Label, c.home.owners); err != nil {
+	if err := s.storeBinding(tx, b, p.Label, c.home); err != nil { // matchClaim verifies no questioned owner
 		return View{}, err
 	}
 	if because == NothingMatched {
@@ -199,20 +190,25 @@ func (s *Service) storeConsentAndPhone(ctx context.Context, tx *gorm.DB, c claim
 
 const endTies = "UPDATE bindings SET status = 'ended', decided_at = ? WHERE id IN ?"
 
-// ReplaceBinding stores a resident's new binding (绑定) to a home and ends the earlier pending request, if any. If the
-// new binding is verified, it also ends the earlier verified ones. The argument standing holds the resident's pending
-// and verified bindings to that home.
-func (s *Service) ReplaceBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
+// AddBinding stores a binding (绑定) that staff have decided without a request. label is that of its home, which the
+// caller must have locked. It returns registry.ErrOwnerQuestioned if the binding is to a questioned owner.
+func (s *Service) AddBinding(tx *gorm.DB, b *model.Binding, label string) error {
 	if err := refuseQuestionedOwner(tx, b); err != nil {
 		return err
 	}
-	return s.storeBinding(tx, b, standing)
+	home, err := s.readHomeBindings(tx, b.ResidentID, b.PropertyID)
+	if err != nil {
+		return err
+	}
+	return s.storeBinding(tx, b, label, home)
 }
 
-// storeBinding is ReplaceBinding for a caller that has locked the home and found the owner not to be questioned.
-func (s *Service) storeBinding(tx *gorm.DB, b *model.Binding, standing []model.Binding) error {
+// storeBinding stores a resident's new binding to a home and ends the earlier pending request, if any. If the new
+// binding is verified, it also ends the earlier verified ones. It notifies the home's other owners. The caller must
+// have locked the home and found the owner not to be questioned.
+func (s *Service) storeBinding(tx *gorm.DB, b *model.Binding, label string, home homeBindings) error {
 	var ended []string
-	for _, old := range standing {
+	for _, old := range home.standing {
 		if old.Status == model.BindingPending || b.Status == model.BindingVerified {
 			ended = append(ended, old.ID)
 		}
@@ -230,7 +226,10 @@ func (s *Service) storeBinding(tx *gorm.DB, b *model.Binding, standing []model.B
 			return err
 		}
 	}
-	return s.followBinding(tx, b)
+	if err := s.followBinding(tx, b); err != nil {
+		return err
+	}
+	return s.notifyOtherOwners(tx, b, label, home.owners)
 }
 
 func verifiesOwner(b *model.Binding) bool {
@@ -262,15 +261,7 @@ func (s *Service) followBinding(tx *gorm.DB, b *model.Binding) error {
 
 const textRequested = "%s\n%s。不认识的话，请联系社区。"
 
-// NotifyOfBinding notifies the home's other bound owners of a new binding or request, without naming the applicant.
-func (s *Service) NotifyOfBinding(tx *gorm.DB, b *model.Binding, label string) error {
-	owners, err := s.ownersToTell(tx, b.PropertyID)
-	if err != nil {
-		return err
-	}
-	return s.notifyOtherOwners(tx, b, label, owners)
-}
-
+// notifyOtherOwners notifies the home's other bound owners of a new binding or request, without naming the applicant.
 func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string, owners []string) error {
 	others := slices.DeleteFunc(slices.Clone(owners), func(id string) bool { return id == b.ResidentID })
 	head := "有人来认领您家，说是" + cmp.Or(HouseholdWords[b.Relation], "房主")
@@ -280,14 +271,4 @@ func (s *Service) notifyOtherOwners(tx *gorm.DB, b *model.Binding, label string,
 	message := registry.NewNotification(registry.MessageRequested, b.ID, fmt.Sprintf(textRequested, head, label))
 	message.Asks = b.Status == model.BindingPending && b.Relation != model.RelationOwner
 	return messages.Send(tx, others, message, s.Now())
-}
-
-// ownersToTell returns the ids of the residents who are bound as owners of a home.
-func (s *Service) ownersToTell(tx *gorm.DB, propertyID string) ([]string, error) {
-	owners, err := registry.OwnersOf(tx, []string{propertyID}, s.Now())
-	var ids []string
-	for _, o := range owners {
-		ids = append(ids, o.ResidentID)
-	}
-	return ids, err
 }

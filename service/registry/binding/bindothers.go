@@ -96,10 +96,7 @@ func (s *Service) bindOwnedHome(tx *gorm.DB, home *ownedHome) (View, error) {
 		b.OwnerID = home.OwnerID
 		b.DecidedAt = &b.CreatedAt
 	}
-	if err := s.ReplaceBinding(tx, b, bound.standing); err != nil {
-		return View{}, err
-	}
-	if err := s.notifyOtherOwners(tx, b, home.Label, bound.owners); err != nil {
+	if err := s.storeBinding(tx, b, home.Label, bound); err != nil { // checkOwnedHome passes no questioned owner
 		return View{}, err
 	}
 	out, err := s.ReadBinding(tx, b.ID)

@@ -40,17 +40,16 @@ func (s *Service) Reject(ctx context.Context, caller model.Caller, id, reason st
 	if err != nil {
 		return View{}, err
 	}
-	return s.decideBinding(ctx, caller, id, reason,
-		func(_ *gorm.DB, b *model.Binding, p *model.Property) (messages.Notification, error) {
-			b.Status, b.Reason = model.BindingRejected, reason
-			return registry.NewNotification(registry.MessageRejected, b.ID, fmt.Sprintf(textRejected, p.Label, reason)), nil
-		})
+	return s.decideBinding(ctx, caller, id, reason, func(_ *gorm.DB, b *model.Binding, p *model.Property) (string, error) {
+		b.Status, b.Reason = model.BindingRejected, reason
+		return fmt.Sprintf(textRejected, p.Label, reason), nil
+	})
 }
 
-// decideBinding locks a pending binding request, lets fn decide it, and stores the decision. It locks the home before
-// the binding, to keep the usual lock order.
+// decideBinding locks a pending binding request, lets fn decide it, and stores the decision. fn returns the text for
+// the applicant. It locks the home before the binding, to keep the usual lock order.
 func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, grounds string,
-	fn func(*gorm.DB, *model.Binding, *model.Property) (messages.Notification, error)) (View, error) {
+	fn func(*gorm.DB, *model.Binding, *model.Property) (string, error)) (View, error) {
 	if err := s.CheckBindingInArea(ctx, caller, id); err != nil {
 		return View{}, err
 	}
@@ -66,22 +65,24 @@ func (s *Service) decideBinding(ctx context.Context, caller model.Caller, id, gr
 		b.DecidedBy = caller.ID
 		b.DecidedAt = &now
 		b.AnsweredAt = &now
-		told, err := fn(tx, b, p)
+		text, err := fn(tx, b, p)
 		if err != nil {
 			return View{}, err
 		}
-		if err := s.storeDecision(ctx, tx, caller, b, told, grounds); err != nil {
+		if err := s.storeDecision(ctx, tx, caller, b, text, grounds); err != nil {
 			return View{}, err
 		}
 		return s.ReadBinding(tx, id)
 	})
 }
 
-// storeDecision stores a verified or rejected binding request, sends the given notification to the applicant, and
+// storeDecision stores a verified or rejected binding request, sends the given text to the applicant, and
 // writes the decision and its grounds to the audit log.
 func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.Caller, b *model.Binding,
-	told messages.Notification, grounds string) error {
+	text, grounds string) error {
+	kind := registry.MessageRejected
 	if b.Status == model.BindingVerified {
+		kind = registry.MessageVerified
 		b.ToAnswer = false
 		if err := tx.Exec(endOthers, b.DecidedAt, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
 			return fmt.Errorf("end earlier bindings: %w", err)
@@ -90,6 +91,7 @@ func (s *Service) storeDecision(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := tx.Select("*").Where("id = ?", b.ID).Updates(b).Error; err != nil {
 		return fmt.Errorf("decide binding %s: %w", b.ID, err)
 	}
+	told := registry.NewNotification(kind, b.ID, text)
 	if err := messages.MarkDecided(tx, told.AboutType, told.AboutID); err != nil {
 		return err
 	}

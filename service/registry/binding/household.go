@@ -153,10 +153,8 @@ func (s *Service) storeOwnerAnswer(ctx context.Context, tx *gorm.DB, owner model
 	b.AnsweredAt = b.DecidedAt
 	if b.Status == model.BindingVerified {
 		b.Proof = model.ProofByOwner
-		text := fmt.Sprintf(textOwnerConfirmed, label)
-		return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageVerified, b.ID, text), "")
+		return s.storeDecision(ctx, tx, owner, b, fmt.Sprintf(textOwnerConfirmed, label), "")
 	}
 	b.Reason = "房主答复：不是这一户的" + HouseholdWords[b.Relation]
-	text := fmt.Sprintf(textOwnerRefused, label, b.Reason)
-	return s.storeDecision(ctx, tx, owner, b, registry.NewNotification(registry.MessageRejected, b.ID, text), b.Reason)
+	return s.storeDecision(ctx, tx, owner, b, fmt.Sprintf(textOwnerRefused, label, b.Reason), b.Reason)
 }

@@ -110,8 +110,7 @@ func (s *Service) ApplyMending(r *endings.Run) error {
 	}
 	b.OwnerID = plan.revision.Owners[plan.position].ID
 	text := fmt.Sprintf(textListed, plan.revision.Property.Label)
-	told := registry.NewNotification(registry.MessageVerified, b.ID, text)
-	if err := s.storeDecision(r.Ctx, r.Tx, r.Caller, b, told, SeenWords[plan.Seen]); err != nil {
+	if err := s.storeDecision(r.Ctx, r.Tx, r.Caller, b, text, SeenWords[plan.Seen]); err != nil {
 		return err
 	}
 	_, err = s.MatchAgain(r.Ctx, r.Tx, r.Caller, registry.ListChangedNumbers(plan.revision))

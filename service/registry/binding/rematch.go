@@ -92,8 +92,7 @@ func (s *Service) verifyByNumber(ctx context.Context, tx *gorm.DB, caller model.
 	b.PhoneEnteredAt = owner.PhoneEnteredAt
 	b.DecidedAt = new(s.Now())
 	b.AnsweredAt = b.DecidedAt
-	told := registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textVerified, home.Label))
-	return home.ID, s.storeDecision(ctx, tx, caller, b, told, groundsListedNumber)
+	return home.ID, s.storeDecision(ctx, tx, caller, b, fmt.Sprintf(textVerified, home.Label), groundsListedNumber)
 }
 
 // renewRequest stores and returns a new request in place of a binding that ended with its number; the ended one stays

@@ -12,7 +12,6 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
-	"gongdi/service/support/messages"
 )
 
 // ErrTooManyTries is returned when a resident has made too many failed binding attempts today.
@@ -102,12 +101,8 @@ func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error 
 	if err != nil || tries.AtHome != wrongAtHome {
 		return err
 	}
-	owners, err := s.ownersToTell(tx, b.PropertyID)
-	if err != nil {
-		return err
-	}
-	return messages.Send(tx, owners, registry.NewNotification(registry.MessageGuessed, b.ID, fmt.Sprintf(textGuessed,
-		label)), s.Now())
+	warning := registry.NewNotification(registry.MessageGuessed, b.ID, fmt.Sprintf(textGuessed, label))
+	return registry.SendToOwners(tx, b.PropertyID, warning, s.Now())
 }
 
 // ForgetTries deletes the failed binding attempts that are too old to count.

@@ -12,7 +12,6 @@ import (
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
-	"gongdi/service/support/messages"
 )
 
 // CheckMethod is the method by which a clerk checked an applicant and her documents.
@@ -41,28 +40,28 @@ var errPhotoAlone = fault.InvalidField("body.seen", "证件后六位和电话都
 // list. If the approved owner is missing from that list, staff still have to correct it.
 func (s *Service) Verify(ctx context.Context, caller model.Caller, id string, seen CheckMethod) (View, error) {
 	return s.decideBinding(ctx, caller, id, SeenWords[seen], func(tx *gorm.DB, b *model.Binding,
-		p *model.Property) (none messages.Notification, _ error) {
+		p *model.Property) (string, error) {
 		if p.RetiredAt != nil {
-			return none, registry.ErrPropertyRetired
+			return "", registry.ErrPropertyRetired
 		}
 		a, err := s.readApplicant(tx, b)
 		if err != nil {
-			return none, err
+			return "", err
 		}
 		namesake := s.FindNamesake(a.owners, a.name)
 		if seen == SeenInPhoto && !a.matches(namesake) {
-			return none, errPhotoAlone
+			return "", errPhotoAlone
 		}
 		b.Status = model.BindingVerified
 		b.Proof = a.proofOf(seen, namesake)
 		if b.Relation != model.RelationOwner {
-			return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textAdmitted, p.Label)), nil
+			return fmt.Sprintf(textAdmitted, p.Label), nil
 		}
 		if err := refuseDeceased(tx, p.ID, namesake); err != nil {
-			return none, err
+			return "", err
 		}
 		b.OwnerID = namesake
-		return registry.NewNotification(registry.MessageVerified, b.ID, fmt.Sprintf(textVerified, p.Label)), nil
+		return fmt.Sprintf(textVerified, p.Label), nil
 	})
 }
 

@@ -17,7 +17,6 @@ import (
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
-	"gongdi/service/registry/binding"
 	"gongdi/service/support/access"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/identity"
@@ -130,16 +129,14 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 	if err := tx.Create(&r).Error; err != nil {
 		return "", fmt.Errorf("keep a representation: %w", err)
 	}
-	if err := files.Attach(tx, caller, representationPapers(r.ID), n.Papers, "body.file_ids"); err != nil {
+	if err := files.Attach(tx, caller, Papers(r.ID), n.Papers, "body.file_ids"); err != nil {
 		return "", err
 	}
 	return r.ID, s.Audit.Record(ctx, tx, representationEntry(caller, &r, "enter_representation", ""))
 }
 
-func representationPapers(id string) model.About { return model.About{Type: "representation", ID: id} }
-
-// PapersOfRepresentation returns the key under which a representation's supporting documents are attached.
-func (s *Service) PapersOfRepresentation(id string) model.About { return representationPapers(id) }
+// Papers returns the key under which a representation's supporting documents are attached.
+func Papers(id string) model.About { return model.About{Type: "representation", ID: id} }
 
 func representationEntry(caller model.Caller, r *model.Representation, verb, reason string) audit.Entry {
 	return audit.Entry{
@@ -250,18 +247,11 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 		RepresentationID: r.ID, UntilAt: r.UntilAt, PrivacyVersion: version, DecidedBy: r.DecidedBy, DecidedAt: r.DecidedAt,
 		CreatedAt: *r.DecidedAt,
 	}
-	var standing []model.Binding
-	if err := tx.Raw(binding.PendingOrVerified, b.ResidentID, b.PropertyID).Scan(&standing).Error; err != nil {
-		return fmt.Errorf("find bindings to home %s: %w", b.PropertyID, err)
-	}
-	if err := s.ReplaceBinding(tx, &b, standing); err != nil {
-		return err
-	}
 	label, err := registry.ReadHomeLabel(tx, b.PropertyID)
 	if err != nil {
 		return err
 	}
-	if err := s.NotifyOfBinding(tx, &b, label); err != nil {
+	if err := s.AddBinding(tx, &b, label); err != nil {
 		return err
 	}
 	return messages.Send(tx, []string{b.ResidentID}, registry.NewNotification(registry.MessageVerified, b.ID,
@@ -347,7 +337,7 @@ JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_i
 		return out, fmt.Errorf("read representation %s: %w", id, err)
 	}
 	out.FullName, out.PhoneMasked, out.Explained = name, rule.MaskPhone(phone), words
-	papers, err := files.List(db, representationPapers(id))
+	papers, err := files.List(db, Papers(id))
 	for _, f := range papers {
 		out.Papers = append(out.Papers, f.ID)
 	}
