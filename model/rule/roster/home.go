@@ -9,6 +9,9 @@ import (
 // empty in a partial address, such as that of a building or stairwell.
 type Home struct{ Building, Unit, Room string }
 
+// Label returns the address as one text, such as 1栋2单元301.
+func (h Home) Label() string { return h.Building + h.Unit + h.Room }
+
 const number = `(?:[A-Z]?[0-9]+|[` + Numerals + `]+|[A-Z]|[甲乙丙丁戊己庚辛])`
 
 // UnitNumber is the regular expression for a stairwell's number, the part before 单元.

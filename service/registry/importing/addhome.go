@@ -93,7 +93,7 @@ func (n *NewHome) normalisePlace() (rule.Home, error) {
 // stairwell if they are new.
 func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (model.Property, error) {
 	p := model.Property{ID: store.NewID(), EstateID: estateID, Room: place.Room, CreatedAt: s.Now()}
-	p.Label = place.Building + place.Unit + place.Room
+	p.Label = place.Label()
 	p.LabelPrinted = p.Label
 	area, err := s.AreaOf(tx, estateID)
 	if err != nil {
@@ -119,25 +119,8 @@ func (s *Service) placeNewHome(tx *gorm.DB, estateID string, place rule.Home) (m
 		}
 		return p, ErrPropertyExists.WithExtra("id", known.ID)
 	}
-	if p.BuildingID = stock.buildings[place.Building]; p.BuildingID == "" {
-		p.BuildingID = store.NewID()
-		if err := tx.Create(&model.Building{
-			ID: p.BuildingID, EstateID: estateID, Label: place.Building, SortKey: registry.SortKey(place.Building,
-				registry.LabelKeyLimit),
-		}).Error; err != nil {
-			return p, fmt.Errorf("add a building: %w", err)
-		}
-	}
-	if p.UnitID = stock.units[[2]string{place.Building, place.Unit}]; p.UnitID == "" {
-		p.UnitID = store.NewID()
-		if err := tx.Create(&model.Unit{
-			ID: p.UnitID, EstateID: estateID, BuildingID: p.BuildingID, Label: place.Unit,
-			SortKey: registry.SortKey(place.Unit, registry.LabelKeyLimit),
-		}).Error; err != nil {
-			return p, fmt.Errorf("add a unit: %w", err)
-		}
-	}
-	return p, nil
+	p.BuildingID, p.UnitID = stock.addPlace(place)
+	return p, stock.insertPlaces(tx)
 }
 
 func insertHome(tx *gorm.DB, r *registry.Revision) error {

@@ -132,7 +132,7 @@ func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
 		}
 	}
 	for _, l := range fresh {
-		d.sentences[newHomes].addHome(0, labelOf(l.place))
+		d.sentences[newHomes].addHome(0, l.place.Label())
 		if st.buildings[l.place.Building] != "" && !l.home.Use.Accessory() {
 			d.added++
 		}

@@ -81,7 +81,7 @@ var duplicateLevels = []duplicateLevel{
 	{"property", func(*holding) string { return "" }, homeLabel, homeID},
 }
 
-func homeLabel(h *holding) string { return labelOf(h.place) }
+func homeLabel(h *holding) string { return h.place.Label() }
 func homeID(h *holding) string    { return h.ids[ofHome] }
 
 // reportDuplicates warns when an import may be adding a home that already exists under another address. The new home

@@ -126,36 +126,17 @@ func (s *estateImport) setBuiltYear() error {
 	return s.tx.Exec(dateEstate, *year, s.site.estate.ID).Error
 }
 
-// enterPlaces creates the buildings and stairwells that new homes need. A home without a stairwell is put into one with
-// an empty label.
+// enterPlaces creates the buildings and stairwells that new homes need.
 func (s *estateImport) enterPlaces(lines []*line) error {
-	var buildings []model.Building
-	var units []model.Unit
 	for _, l := range lines {
-		b, u := l.place.Building, l.place.Unit
-		if s.stock.buildings[b] == "" {
-			s.stock.buildings[b] = store.NewID()
-			buildings = append(buildings, model.Building{
-				ID: s.stock.buildings[b], EstateID: s.site.estate.ID, Label: b, SortKey: registry.SortKey(b,
-					registry.LabelKeyLimit),
-			})
-		}
-		if at := [2]string{b, u}; s.stock.units[at] == "" {
-			s.stock.units[at] = store.NewID()
-			units = append(units, model.Unit{
-				ID: s.stock.units[at], EstateID: s.site.estate.ID, BuildingID: s.stock.buildings[b], Label: u,
-				SortKey: registry.SortKey(u, registry.LabelKeyLimit),
-			})
-		}
+		s.stock.addPlace(l.place)
 	}
-	s.changes.Buildings, s.changes.Units = len(buildings), len(units)
-	if err := insertRows(s.importRun, buildings); err != nil {
-		return fmt.Errorf("add buildings: %w", err)
+	s.changes.Buildings = len(s.stock.newBuildings)
+	s.changes.Units = len(s.stock.newUnits)
+	if !s.isStoring() {
+		return nil
 	}
-	if err := insertRows(s.importRun, units); err != nil {
-		return fmt.Errorf("add units: %w", err)
-	}
-	return nil
+	return s.stock.insertPlaces(s.tx)
 }
 
 // encryptBatchSize is the number of new homes in one batch, which is encrypted while the previous batch is being
@@ -172,7 +153,7 @@ type homeRows struct {
 func (s *estateImport) createHomes(lines []*line) (err error) {
 	s.changes.Created += len(lines)
 	for _, l := range lines {
-		s.listHome(HomeCreated, "", labelOf(l.place), registry.HomeState{},
+		s.listHome(HomeCreated, "", l.place.Label(), registry.HomeState{},
 			registry.HomeState{Area: l.home.Area, Owners: l.home.Owners, Occupancy: l.home.Occupancy, Note: l.home.Note})
 	}
 	ready := make(chan homeRows, 2)
@@ -213,7 +194,7 @@ func (s *estateImport) newHome(l *line) (model.Property, []model.Owner) {
 	p := model.Property{
 		ID: store.NewID(), EstateID: s.site.estate.ID, BuildingID: s.stock.buildings[l.place.Building],
 		UnitID: s.stock.units[[2]string{l.place.Building, l.place.Unit}], Room: l.place.Room,
-		Label: l.place.Building + l.place.Unit + l.place.Room, LabelPrinted: l.printed, UsePrinted: l.usePrinted(),
+		Label: l.place.Label(), LabelPrinted: l.printed, UsePrinted: l.usePrinted(),
 		SortKey:  registry.HomeSortKey(l.place, l.home.Floor),
 		ImportID: s.id, FirstImport: s.id, ListDigest: l.digest, Version: 1, CreatedAt: s.at, UpdatedAt: s.at,
 	}

@@ -165,7 +165,7 @@ func (n *identification) matchByDoor(open []*openLine) (rest []*openLine) {
 	if len(respelt) > 0 {
 		first := respelt[0]
 		n.warn(first.line, "door_respelt", fmt.Sprintf("%d 行的房号写法与名册不同，已按楼层和门牌对应，如%s即%s；名册里的房号不变",
-			len(respelt), labelOf(first.place), first.stored.label()))
+			len(respelt), first.place.Label(), first.stored.label()))
 	}
 	return rest
 }
@@ -257,7 +257,7 @@ func (n *identification) addOrReject(l *openLine) {
 	for _, c := range l.candidates {
 		if !c.home.Retired && (!n.claimed[c.home] || c.mayLieIn(l.at) && !floorsDiffer(l.at.floor, c.floor)) {
 			n.warn(l.line, "home_similar", fmt.Sprintf("名册里已有%s，这一行按另一户%s新增；是同一户的，请照名册填写",
-				c.home.describe(), labelOf(added.place)))
+				c.home.describe(), added.place.Label()))
 			return
 		}
 	}
@@ -271,7 +271,7 @@ func (n *identification) reject(l *openLine, candidates []*candidate) {
 	n.site.lines[l.position] = nil
 	n.changes.Skipped++
 	n.report.Errors = append(n.report.Errors, workbook.Finding{
-		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Estate: l.estate, Label: labelOf(l.place),
+		Sheet: l.sheet, Row: l.number, Code: "home_ambiguous", Estate: l.estate, Label: l.place.Label(),
 		Message: "看不出这一行是不是" + homes + "，没有导入：请在这一行照名册写全楼栋、单元、楼层和房号；确是另一户的，请在房屋名册中“新增房屋”",
 	})
 }

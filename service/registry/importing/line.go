@@ -135,7 +135,7 @@ func lineOf(row *roster.Row) *line {
 			Unit:     rule.Clean(row.Unit, labelLimit),
 			Room:     rule.Clean(row.Room, labelLimit),
 		},
-		printed:      row.Printed.Building + row.Printed.Unit + row.Printed.Room,
+		printed:      row.Printed.Label(),
 		commonRoom:   rule.Clean(row.CommonRoom, labelLimit),
 		withoutPhase: rule.Clean(row.WithoutPhase, labelLimit),
 		door:         row.Door,

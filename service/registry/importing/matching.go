@@ -113,7 +113,7 @@ func (s *estateImport) matchLines() (known []match, fresh []*line, _ error) {
 		case h == nil:
 			l = l.movedTo(former.relabel(l.place))
 			if added[l.homeKey()] {
-				s.skipRepeated(l, labelOf(l.place))
+				s.skipRepeated(l, l.place.Label())
 				continue
 			}
 			fresh, added[l.homeKey()] = append(fresh, l), true
@@ -166,7 +166,7 @@ func (l *line) movedTo(p rule.Home) *line {
 		return l
 	}
 	moved := *l
-	moved.place, moved.printed = p, labelOf(p)
+	moved.place, moved.printed = p, p.Label()
 	return &moved
 }
 
@@ -215,5 +215,3 @@ func (s *estateImport) measureLikeness(l *line, h *storedHome) (likeness int, _ 
 	}
 	return likeness, nil
 }
-
-func labelOf(p rule.Home) string { return p.Building + p.Unit + p.Room }

@@ -70,7 +70,7 @@ func (s *estateImport) reportUnmatchedDoors(fresh []*line) {
 			continue
 		}
 		if unmatched++; unmatched == 1 {
-			example = fmt.Sprintf("表格里有%s，名册里是%s", labelOf(l.place), h.label())
+			example = fmt.Sprintf("表格里有%s，名册里是%s", l.place.Label(), h.label())
 		}
 	}
 	if unmatched > 0 {

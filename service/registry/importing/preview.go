@@ -68,7 +68,7 @@ func (s *estateImport) describeSale(stored, listed registry.HomeState) []string 
 
 func (e *importRun) warn(l *line, code, message string) {
 	e.report.Warnings = append(e.report.Warnings, workbook.Finding{
-		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Estate: l.estate, Label: labelOf(l.place),
+		Sheet: l.sheet, Row: l.number, Code: code, Message: message, Estate: l.estate, Label: l.place.Label(),
 	})
 }
 

@@ -178,7 +178,7 @@ func (r *reversal) restoreRemoved() error {
 			return ErrImportBuiltOn
 		}
 		places[0].Room = p.Room
-		p.Label = labelOf(places[0])
+		p.Label = places[0].Label()
 		p.SortKey = registry.HomeSortKey(places[0], p.Floor)
 	}
 	return reinsert(r.tx, rows.Homes)

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -17,10 +18,14 @@ import (
 // storedEstate holds the stored homes, buildings and stairwells of an estate, with just the data needed to compare them
 // with an imported list.
 type storedEstate struct {
+	id        string
 	homes     map[string]*storedHome // keyed by rule.Key of the address
 	byID      map[string]*storedHome
 	buildings map[string]string // building ids, keyed by label
 	units     map[[2]string]string
+
+	newBuildings []model.Building // added by addPlace
+	newUnits     []model.Unit
 }
 
 // storedHome holds the data of a home in the registry that is needed to compare it with an imported owners' list. The
@@ -48,7 +53,7 @@ type storedHome struct {
 func (h *storedHome) place() rule.Home {
 	return rule.Home{Building: h.Building, Unit: h.Unit, Room: h.Room}
 }
-func (h *storedHome) label() string { return labelOf(h.place()) }
+func (h *storedHome) label() string { return h.place().Label() }
 
 func (h *storedHome) addOwner(o *model.Owner) {
 	h.names = append(h.names, o.NameIndex)
@@ -76,7 +81,8 @@ WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 )
 
 func readStoredEstate(tx *gorm.DB, estateID string) (*storedEstate, error) {
-	st := &storedEstate{homes: map[string]*storedHome{}, buildings: map[string]string{}, units: map[[2]string]string{}}
+	st := &storedEstate{id: estateID, homes: map[string]*storedHome{}, buildings: map[string]string{},
+		units: map[[2]string]string{}}
 	var labels []struct{ ID, Building, Label string }
 	if err := tx.Raw(stockBuildings, estateID).Scan(&labels).Error; err != nil {
 		return nil, fmt.Errorf("read buildings: %w", err)
@@ -101,12 +107,12 @@ func readStoredEstate(tx *gorm.DB, estateID string) (*storedEstate, error) {
 			st.units[at] = u.ID
 		}
 	}
-	return st, st.readHomes(tx, estateID)
+	return st, st.readHomes(tx)
 }
 
-func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
+func (st *storedEstate) readHomes(tx *gorm.DB) error {
 	var homes []storedHome
-	if err := tx.Raw(stockHomes, estateID).Scan(&homes).Error; err != nil {
+	if err := tx.Raw(stockHomes, st.id).Scan(&homes).Error; err != nil {
 		return fmt.Errorf("read homes: %w", err)
 	}
 	st.byID = make(map[string]*storedHome, len(homes))
@@ -123,13 +129,45 @@ func (st *storedEstate) readHomes(tx *gorm.DB, estateID string) error {
 		st.homes[key] = h
 	}
 	var numbers []model.Owner
-	if err := tx.Raw(stockNumbers, estateID).Scan(&numbers).Error; err != nil {
+	if err := tx.Raw(stockNumbers, st.id).Scan(&numbers).Error; err != nil {
 		return fmt.Errorf("read owners: %w", err)
 	}
 	for _, n := range numbers {
 		if h := st.byID[n.PropertyID]; h != nil {
 			h.addOwner(&n)
 		}
+	}
+	return nil
+}
+
+// addPlace adds the building and stairwell of an address in memory, unless they exist, and returns their ids. A home
+// without a stairwell is put into one with an empty label.
+func (st *storedEstate) addPlace(p rule.Home) (buildingID, unitID string) {
+	if st.buildings[p.Building] == "" {
+		st.buildings[p.Building] = store.NewID()
+		st.newBuildings = append(st.newBuildings, model.Building{
+			ID: st.buildings[p.Building], EstateID: st.id, Label: p.Building,
+			SortKey: registry.SortKey(p.Building, registry.LabelKeyLimit),
+		})
+	}
+	at := [2]string{p.Building, p.Unit}
+	if st.units[at] == "" {
+		st.units[at] = store.NewID()
+		st.newUnits = append(st.newUnits, model.Unit{
+			ID: st.units[at], EstateID: st.id, BuildingID: st.buildings[p.Building], Label: p.Unit,
+			SortKey: registry.SortKey(p.Unit, registry.LabelKeyLimit),
+		})
+	}
+	return st.buildings[p.Building], st.units[at]
+}
+
+// insertPlaces stores the buildings and stairwells that addPlace has added.
+func (st *storedEstate) insertPlaces(tx *gorm.DB) error {
+	if err := store.InsertAll(tx, st.newBuildings); err != nil {
+		return fmt.Errorf("add buildings: %w", err)
+	}
+	if err := store.InsertAll(tx, st.newUnits); err != nil {
+		return fmt.Errorf("add units: %w", err)
 	}
 	return nil
 }

@@ -75,8 +75,6 @@ func (l *layout) addressOf(n *node) (address rule.Home) {
 	return address
 }
 
-func joinAddress(a rule.Home) string { return a.Building + a.Unit + a.Room }
-
 var normalizers = map[model.PlaceType]func(string) string{
 	model.PlaceHome: rule.Room, model.PlaceUnit: rule.Unit, model.PlaceBuilding: rule.Building,
 }
@@ -117,7 +115,7 @@ func (l *layout) save(tx *gorm.DB) (former []model.FormerLabel, _ error) {
 				continue
 			}
 			former = append(former, model.FormerLabel{PlaceType: n.Level, PlaceID: n.ID, EstateID: l.estateID,
-				Building: was.Building, Unit: was.Unit, Room: was.Room, Label: joinAddress(*was)})
+				Building: was.Building, Unit: was.Unit, Room: was.Room, Label: was.Label()})
 		}
 		if err := l.saveNode(tx, n); err != nil {
 			return nil, fmt.Errorf("store the label of %s %s: %w", n.Level, n.ID, err)
@@ -133,7 +131,7 @@ func (l *layout) saveNode(tx *gorm.DB, n *node) error {
 	case n.Level == model.PlaceHome:
 		address := l.addressOf(n)
 		return tx.Exec("UPDATE properties SET building_id = ?, unit_id = ?, room = ?, label = ?, sort_key = ? WHERE id = ?",
-			l.parentOf(n).Position.ParentID, parentID, label, joinAddress(address),
+			l.parentOf(n).Position.ParentID, parentID, label, address.Label(),
 			registry.HomeSortKey(address, n.Floor), n.ID).Error
 	case n.stored != nil:
 		return tx.Exec("UPDATE "+tables[n.Level]+" SET label = ?, sort_key = ? WHERE id = ?", label, key, n.ID).Error

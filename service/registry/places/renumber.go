@@ -57,7 +57,7 @@ func (s Service) PrepareRenumbering(r *endings.Run, level model.PlaceType) error
 		page.Type, page.ID = "property", r.SubjectID
 	}
 	n, own := l.byID[r.SubjectID], moves[len(moves)-1]
-	r.Locate(page, e.ID, e.Name+joinAddress(*n.stored)+"改为"+joinAddress(l.addressOf(n)))
+	r.Locate(page, e.ID, e.Name+n.stored.Label()+"改为"+l.addressOf(n).Label())
 	r.NeedsSecond = own.From.ParentID != own.To.ParentID
 	return nil
 }
@@ -236,7 +236,7 @@ func (l *layout) liesIn(id, placeID string) bool {
 func (l *layout) describeMoves(r *endings.Run, moves []move) {
 	for _, m := range moves {
 		n := l.byID[m.ID]
-		change := fmt.Sprintf("“%s”改为“%s”", joinAddress(*n.stored), joinAddress(l.addressOf(n)))
+		change := fmt.Sprintf("“%s”改为“%s”", n.stored.Label(), l.addressOf(n).Label())
 		switch {
 		case !n.Living:
 			r.Describe("已不再使用的%s", change)

@@ -191,7 +191,7 @@ func (t *tableReader) warnAtCell(r *record, code Code, column int) {
 func (t *tableReader) warnWithValue(r *record, code Code, column int, value string) {
 	f := t.newFinding(code, r.number, column, value)
 	home := rule.ParseHome(r.text[building], r.text[unit], r.text[room])
-	f.Label = rule.Clean(home.Building+home.Unit+home.Room, labelLimit)
+	f.Label = rule.Clean(home.Label(), labelLimit)
 	t.addWarning(f)
 }
 

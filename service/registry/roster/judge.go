@@ -177,7 +177,7 @@ func (t *tableReader) cellFinding(code Code, h *listedHome, f field) Finding {
 	}
 	found := at.newFinding(code, number, at.columnOf(f), maskCell(f, h))
 	found.Estate = h.row.Estate
-	found.Label = cmp.Or(h.row.Label(), h.row.Printed.Building+h.row.Printed.Unit+h.row.Printed.Room)
+	found.Label = cmp.Or(h.row.Label(), h.row.Printed.Label())
 	if code == OwnerMissing && len(h.row.NonOwners) > 0 {
 		found.Message = "只写了租户、家属等，产权人没有填写"
 	}
