@@ -16,11 +16,11 @@ var monthForm = regexp.MustCompile(`^((?:19|20)[0-9]{2})(?:[-/.年]([0-9]{1,2})(
 // may mean January or October.
 func (c Cell) Day() (day string, monthOnly, sound bool) {
 	if m := monthForm.FindStringSubmatch(rule.Fold(c.Text)); m != nil && c.Kind != Date {
-		month := parseNumber(m[2] + m[3])
+		month := parseCount(m[2] + m[3])
 		if month < 1 || month > 12 || c.Kind == Number && m[2] == "1" { // the number 2026.1 may be 2026.10
 			return "", false, false
 		}
-		return time.Date(parseNumber(m[1]), time.Month(month), 1, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), true, true
+		return time.Date(parseCount(m[1]), time.Month(month), 1, 0, 0, 0, 0, time.UTC).Format(time.DateOnly), true, true
 	}
 	if digits := strings.TrimSuffix(c.Text, ".0"); c.Kind == Text && len(digits) == 5 && isDigits(digits) {
 		c = Cell{Kind: Number, Text: digits} // an Excel date serial number that lost its date format

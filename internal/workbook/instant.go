@@ -5,8 +5,6 @@ import (
 	"strconv"
 	"strings"
 	"time"
-
-	rule "gongdi/model/rule/roster"
 )
 
 var (
@@ -25,11 +23,7 @@ var (
 //
 // 晚上12点 and 24:00 are the last second of their day, so that a deadline is due on the day that it names.
 func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
-	fields := strings.Fields(c.Text)
-	for i, field := range fields {
-		fields[i] = rule.Fold(field)
-	}
-	text := strings.Join(fields, " ")
+	text := foldWords(c.Text)
 	if c.Kind == Date || c.Kind == Number && len(text) < 8 || c.Kind == Number && strings.Contains(text, ".") {
 		return parseSerial(text, zone)
 	}
@@ -37,7 +31,7 @@ func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	if m == nil {
 		return time.Time{}, false, false
 	}
-	year, month, date := parseNumber(m[1]), parseNumber(m[2]+m[4]), parseNumber(m[3]+m[5])
+	year, month, date := parseCount(m[1]), parseCount(m[2]+m[4]), parseCount(m[3]+m[5])
 	start := time.Date(year, time.Month(month), date, 0, 0, 0, 0, zone)
 	if start.Day() != date || int(start.Month()) != month {
 		return time.Time{}, false, false
@@ -53,7 +47,7 @@ func (c Cell) Instant(zone *time.Location) (at time.Time, day, sound bool) {
 	if clock == nil {
 		return time.Time{}, false, false
 	}
-	hour, minute, second := parseNumber(clock[2]), parseNumber(clock[3]), parseNumber(clock[4])
+	hour, minute, second := parseCount(clock[2]), parseCount(clock[3]), parseCount(clock[4])
 	isPastEnd := hour == 24 && minute+second > 0
 	if hour > 24 || minute > 59 || second > 59 || isPastEnd {
 		return time.Time{}, false, false
@@ -92,7 +86,7 @@ func zoneNamed(name string, zone *time.Location) *time.Location {
 	if name == "z" {
 		return time.UTC
 	}
-	offset := (parseNumber(name[1:3])*60 + parseNumber(name[3:])) * 60
+	offset := (parseCount(name[1:3])*60 + parseCount(name[3:])) * 60
 	if name[0] == '-' {
 		offset = -offset
 	}
@@ -110,13 +104,4 @@ func parseSerial(text string, zone *time.Location) (at time.Time, day, sound boo
 	whole := int(days)
 	seconds := int((days-float64(whole))*86_400 + 0.5)
 	return time.Date(1899, 12, 30+whole, 0, 0, seconds, 0, zone), seconds == 0, true
-}
-
-// parseNumber returns the value of a string of decimal digits, or 0 for an empty string.
-func parseNumber(digits string) int {
-	n := 0
-	for _, d := range digits {
-		n = n*10 + int(d-'0')
-	}
-	return n
 }

@@ -122,7 +122,6 @@ func (l *List[F]) Read(ctx context.Context, src io.ReaderAt, size int64,
 	if err != nil {
 		return 0, err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	book.limits = Small
 	for _, sheet := range book.Sheets() {
 		r := l.newReader(sheet)

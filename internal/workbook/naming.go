@@ -56,7 +56,6 @@ func (l *List[F]) FindHeadings(ctx context.Context, src io.ReaderAt, size int64)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	book.limits = Small
 	for _, sheet := range book.Sheets() {
 		r := l.newReader(sheet)

@@ -1,7 +1,6 @@
 package workbook
 
 import (
-	"cmp"
 	"context"
 	"io"
 )
@@ -10,12 +9,11 @@ import (
 // gets the row's cells with the content of each merged range repeated in the range's empty cells. It returns the errors
 // of Open and Rows; an error from take stops it and is returned.
 func ReadWithMerges(ctx context.Context, src io.ReaderAt, size int64,
-	take func(sheet string, row Row, wide []Cell) error) (err error) {
+	take func(sheet string, row Row, wide []Cell) error) error {
 	book, err := Open(ctx, src, size)
 	if err != nil {
 		return err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	book.limits = Small
 	for _, sheet := range book.Sheets() {
 		merged := map[Range]Cell{} // the content of the merged ranges seen so far

@@ -78,11 +78,16 @@ func parseUnit(word string, m Measure) Unit {
 
 // unitWords splits a text into normalised words, among which the caller looks for a unit of measurement such as 万元.
 func unitWords(text string) []string {
+	return slices.DeleteFunc(wordBreaks.Split(foldWords(text), -1), func(word string) bool { return word == "" })
+}
+
+// foldWords normalises each word of a text with rule.Fold, and separates the words by single spaces.
+func foldWords(text string) string {
 	fields := strings.Fields(text)
 	for i, field := range fields {
 		fields[i] = rule.Fold(field)
 	}
-	return slices.DeleteFunc(wordBreaks.Split(strings.Join(fields, " "), -1), func(word string) bool { return word == "" })
+	return strings.Join(fields, " ")
 }
 
 // IsUnit reports whether text looks like a single unit of money, area, count or percentage, as in a row of units below

@@ -138,12 +138,6 @@ func Open(_ context.Context, src io.ReaderAt, size int64) (*Book, error) {
 	return &Book{tables: tables, limits: Large}, nil
 }
 
-// Close releases the book's memory.
-func (b *Book) Close() error {
-	b.tables = nil
-	return nil
-}
-
 // Sheets returns the names of the visible sheets, in order.
 func (b *Book) Sheets() []string {
 	names := make([]string, len(b.tables))

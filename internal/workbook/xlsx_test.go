@@ -36,7 +36,6 @@ func readFile(t testing.TB, file []byte) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defer func() { must(t, book.Close()) }()
 	return readBook(t, book)
 }
 

@@ -1,7 +1,6 @@
 package surveys
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -91,12 +90,11 @@ func (r *sheetReader) warnOfStrayCells(row *workbook.Record[column]) {
 
 // warnOfOtherSheets warns of each visible, non-empty worksheet that has no rows under a recognised header, except the
 // sheet of instructions (填写说明).
-func (r *sheetReader) warnOfOtherSheets(ctx context.Context, src io.ReaderAt, size int64) (err error) {
+func (r *sheetReader) warnOfOtherSheets(ctx context.Context, src io.ReaderAt, size int64) error {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {
 		return err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	for _, sheet := range book.Sheets() {
 		if sheet == "填写说明" || slices.Contains(r.sheets, sheet) {
 			continue

@@ -2,6 +2,7 @@ package roster
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -18,7 +19,7 @@ func foldText(text string) string {
 	var b strings.Builder
 	for _, r := range text {
 		if r >= 'Ⅰ' && r <= 'Ⅻ' {
-			b.WriteString(formatDecimal(int(r-'Ⅰ') + 1))
+			b.WriteString(strconv.Itoa(int(r-'Ⅰ') + 1))
 			continue
 		}
 		b.WriteRune(r)

@@ -74,8 +74,6 @@ func numeralsToDigits(s string) string {
 	return numberedNoun.ReplaceAllStringFunc(countedNoun.ReplaceAllStringFunc(s, inside), inside)
 }
 
-func formatDecimal(n int) string { return strconv.Itoa(n) }
-
 var exponent = regexp.MustCompile(`^(-?)(\d+)(?:\.(\d+))?[eE]([+-]?\d{1,2})$`)
 
 // plainNumber rewrites a spreadsheet number such as 1.99E10 or 101.0 as a plain decimal, without using floating point.

@@ -19,7 +19,6 @@ func copyList(ctx context.Context, src io.ReaderAt, size int64) (_ *excelize.Fil
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	c := copier{file: excelize.NewFile(), styles: map[workbook.Cell]int{}}
 	for i, sheet := range book.Sheets() {
 		if i == 0 {

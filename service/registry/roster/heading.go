@@ -233,7 +233,7 @@ func wordMeaning(word string) meaning {
 // address in one column (楼栋-单元-房号).
 func joinedField(word string) field {
 	var parts []field
-	for p := range strings.SplitSeq(headingSeparators.ReplaceAllString(word, "/"), "/") {
+	for _, p := range headingSeparators.Split(word, -1) {
 		parts = append(parts, nameOf(p).field)
 	}
 	first := parts[0]

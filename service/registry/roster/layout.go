@@ -80,8 +80,7 @@ func layoutOf(t *table) layout {
 		l.at[address] = -1
 	}
 	if c := l.placedColumn(building); c != nil {
-		l.withUnit = l.at[unit] < 0 && slices.ContainsFunc(strings.Split(headingSeparators.ReplaceAllString(c.word, "/"),
-			"/"),
+		l.withUnit = l.at[unit] < 0 && slices.ContainsFunc(headingSeparators.Split(c.word, -1),
 			func(word string) bool { return nameOf(word).field == unit })
 	}
 	l.chooseOwners(persons, strange)

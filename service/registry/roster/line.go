@@ -108,14 +108,7 @@ func statedPlace(g *grid, row int, filled []int) (place, bool) {
 	if !slices.ContainsFunc(filled, labelled) {
 		return place{}, false
 	}
-	said := rowText(g, row, filled)
-	var p place
-	if m := saidEstate.FindStringSubmatch(said); m != nil {
-		p.estate = rule.PlaceName(m[1])
-	}
-	if m := saidCommunity.FindStringSubmatch(said); m != nil {
-		p.community = rule.PlaceName(m[1])
-	}
+	p := readLabelledPlace(rowText(g, row, filled))
 	return p, p != place{}
 }
 

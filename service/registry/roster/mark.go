@@ -88,12 +88,11 @@ type margin struct {
 
 // marginsOf finds, for each sheet of an owners' list that has errors or warnings, the column in which to write those
 // messages beside the rows.
-func marginsOf(ctx context.Context, src io.ReaderAt, size int64, findings []Finding) (_ map[string]margin, err error) {
+func marginsOf(ctx context.Context, src io.ReaderAt, size int64, findings []Finding) (map[string]margin, error) {
 	book, err := workbook.Open(ctx, src, size)
 	if err != nil {
 		return nil, err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	margins := map[string]margin{}
 	for _, sheet := range book.Sheets() {
 		if !slices.ContainsFunc(findings, func(f Finding) bool { return f.Sheet == sheet }) {

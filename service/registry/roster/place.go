@@ -132,12 +132,9 @@ const (
 func placeOfSheet(above []string, sheet string, o Options) (place, origin) {
 	var said, title place
 	for _, text := range above {
-		if m := saidEstate.FindStringSubmatch(text); m != nil {
-			said.estate = cmp.Or(said.estate, rule.PlaceName(m[1]))
-		}
-		if m := saidCommunity.FindStringSubmatch(text); m != nil {
-			said.community = cmp.Or(said.community, rule.PlaceName(m[1]))
-		}
+		labelled := readLabelledPlace(text)
+		said.estate = cmp.Or(said.estate, labelled.estate)
+		said.community = cmp.Or(said.community, labelled.community)
 		if p, ok := placeOf(text, o.Stored); ok && title.estate == "" {
 			title = p
 		}
@@ -190,3 +187,14 @@ func estateOfAddress(address string, stored []string) string {
 
 var atBuilding = regexp.MustCompile(`(?:第?[0-9A-Za-z一二三四五六七八九十甲乙丙丁]+(?:-[0-9]+)?(?:栋|幢|号楼|#楼|#|座)|` +
 	`[0-9]+-[0-9]+-[0-9]|[0-9一二三四五六七八九十]+单元).*$`)
+
+// readLabelledPlace returns the estate and the community that a text names after a label, as in 小区名称：东试小区.
+func readLabelledPlace(text string) (p place) {
+	if m := saidEstate.FindStringSubmatch(text); m != nil {
+		p.estate = rule.PlaceName(m[1])
+	}
+	if m := saidCommunity.FindStringSubmatch(text); m != nil {
+		p.community = rule.PlaceName(m[1])
+	}
+	return p
+}

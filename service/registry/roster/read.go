@@ -83,7 +83,6 @@ type reader struct {
 	report    Report
 	seen      map[homeKey]rowPlace
 	bareDoors map[homeKey]bool // keys of the homes seen so far, without their floors
-	figures   map[estateName]int
 	kinds     map[estateName]areaKind
 	people    map[string]listedOwner // people from sheets that list only owners, keyed by reference number
 	partial   []*tableReader         // tables that lack the areas or the owners of their homes
@@ -128,7 +127,6 @@ func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 	if err != nil {
 		return Report{}, err
 	}
-	defer func() { err = cmp.Or(err, book.Close()) }()
 	r := newReader(options, hand)
 	if err := r.guessEstates(book.Sheets()); err != nil {
 		return Report{}, err
@@ -153,7 +151,7 @@ func Read(ctx context.Context, src io.ReaderAt, size int64, options Options,
 func newReader(options Options, hand func(Row) error) *reader {
 	options.BuiltThrough = cmp.Or(options.BuiltThrough, builtThrough)
 	return &reader{
-		options: options, hand: hand, seen: map[homeKey]rowPlace{}, figures: map[estateName]int{},
+		options: options, hand: hand, seen: map[homeKey]rowPlace{},
 		kinds: map[estateName]areaKind{}, people: map[string]listedOwner{}, told: map[toldOnce]bool{},
 		bareDoors: map[homeKey]bool{}, guesses: map[string]place{}, similar: map[string][]string{},
 	}

@@ -38,9 +38,6 @@ func TestASoundLineIsReadWhole(t *testing.T) {
 	if report.Rows != 1 || report.Valid != 1 || len(report.Errors)+len(report.Warnings) > 0 {
 		t.Errorf("%+v", report)
 	}
-	if d := cmp.Diff([]Figures{{Community: "新城社区", Estate: "金园小区", Properties: 1, Area: 8050}}, report.Estates); d != "" {
-		t.Error(d)
-	}
 }
 
 func TestEveryErrorOfARow(t *testing.T) {

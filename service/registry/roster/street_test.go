@@ -82,11 +82,6 @@ func TestAStreetsListIsReadExactly(t *testing.T) {
 	if !maps.Equal(got.Heads, want.Heads) || !maps.Equal(got.Households, want.Households) {
 		t.Errorf("heads %v, households %v", got.Heads, got.Households)
 	}
-	for _, f := range report.Estates {
-		if f.Properties != want.Properties[f.Estate] || int64(f.Area) != want.Hundredths[f.Estate] {
-			t.Errorf("the report's own figures: %+v", f)
-		}
-	}
 }
 
 // headOf is who a sound home counts to in an owners' vote: the developer, the set of its owners when all of them have

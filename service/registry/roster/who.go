@@ -119,7 +119,7 @@ func personMeaning(group, last, aside string) (meaning, bool) {
 // dropAttributeWords removes the phone and ID parts from a combined column heading, so that 业主/联系电话 becomes 业主.
 func dropAttributeWords(word string) string {
 	var names []string
-	parts := strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/")
+	parts := headingSeparators.Split(word, -1)
 	for _, part := range parts {
 		told := slices.ContainsFunc(attributes, func(a attribute) bool {
 			rest, ok := cutEnd(part, a.words)
@@ -186,8 +186,8 @@ func whoOf(word string) personRole {
 	if short := roleStart.ReplaceAllString(word, ""); short != word {
 		return whoOf(short)
 	}
-	if strings.Contains(headingSeparators.ReplaceAllString(word, "/"), "/") {
-		return whoOfSeveral(strings.Split(headingSeparators.ReplaceAllString(word, "/"), "/"))
+	if headingSeparators.MatchString(word) {
+		return whoOfSeveral(headingSeparators.Split(word, -1))
 	}
 	return somebody
 }
@@ -197,11 +197,10 @@ func whoOfSeveral(words []string) personRole {
 	for _, word := range words {
 		all = append(all, whoOf(word))
 	}
-	owners := func(w personRole) bool { return w == holder || w == coHolder || w == proprietor }
 	switch {
-	case !slices.ContainsFunc(all, func(w personRole) bool { return !owners(w) }):
+	case !slices.ContainsFunc(all, func(w personRole) bool { return !w.mayBeSeveral() }):
 		return slices.Min(all)
-	case slices.ContainsFunc(all, owners), slices.Contains(all, customer):
+	case slices.ContainsFunc(all, personRole.mayBeSeveral), slices.Contains(all, customer):
 		return customer
 	case slices.Contains(all, household):
 		return household
