@@ -52,8 +52,7 @@ func (h *handlers) answerWithBinding(ctx context.Context, b binding.View) (*api.
 }
 
 func (h *handlers) listOtherHomes(ctx context.Context, _ *struct{}) (*api.Body[api.List[binding.OtherHome]], error) {
-	homes, err := h.Bindings.ListOtherHomes(ctx, api.Caller(ctx).ID)
-	return api.AnswerPage(homes, int64(len(homes)), err)
+	return api.AnswerAll(h.Bindings.ListOtherHomes(ctx, api.Caller(ctx).ID))
 }
 
 func (h *handlers) bindOtherHomes(ctx context.Context, in *struct {

@@ -103,7 +103,6 @@ const page = "pages/door/index"
 // Destination is the object that a scanned QR code opens. It is public and contains no personal data.
 type Destination struct {
 	Type, ID, Label, Community string
-	BallotBox                  string // meant for a motion's ballot box; Resolve leaves it empty
 	PlaceType, PlaceID         string // the street, community, estate, building or stairwell concerned
 }
 

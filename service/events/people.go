@@ -54,12 +54,7 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 
 func (s *Services) bindingEndEvent() endings.Event {
 	duringVote := func(prepare func(*endings.Run) error) func(*endings.Run) error {
-		return func(r *endings.Run) error {
-			if err := prepare(r); err != nil {
-				return err
-			}
-			return registry.WithDeparture(voting.RequireSecondDuringVote)(r)
-		}
+		return checkInOrder(prepare, registry.WithDeparture(voting.RequireSecondDuringVote))
 	}
 	prepare := func(r *endings.Run) error {
 		if r.Cause == registry.CauseNumberTakenBack { // one clerk's entry made the binding, so one clerk can undo it

@@ -13,15 +13,16 @@ import (
 	rule "gongdi/model/rule/roster"
 )
 
-// Transfer is a change of ownership (过户): a sale, an inheritance or a gift.
+// Transfer is a change of ownership (过户): a sale, an inheritance or a gift. On is the date of the entry in the land
+// register.
 type Transfer struct {
-	Owners      []OwnerCorrection // all owners after the transfer; an owner who stays is identified by id
-	On          quantity.Date     // date of the entry in the land register
-	Certificate string            // the new certificate number; the old one is removed in any case
-	Cause       string            // a Cause constant such as CauseSale; may be empty
-	Reason      string
-	FileIDs     []string
-	Version     *int
+	Owners      []OwnerCorrection `json:"owners" minItems:"1" maxItems:"200" doc:"all owners after the transfer; identify an owner who stays by id"`
+	On          quantity.Date     `json:"transferred_on" format:"date"`
+	Certificate string            `json:"certificate,omitempty" maxLength:"100" doc:"the number of the new property certificate"`
+	Cause       string            `json:"cause,omitempty" enum:"sale,inheritance,gift" doc:"the cause of the transfer; if omitted, the transfer counts as an inheritance when all outgoing owners are recorded as dead"`
+	FileIDs     []string          `json:"file_ids,omitempty" maxItems:"20"`
+	Version     *int              `json:"version,omitempty" doc:"the version of the home that the client read"`
+	Reason      string            `json:"reason" minLength:"1" maxLength:"400"`
 }
 
 // TransferHome records a home's transfer (过户) to new owners and returns sentences that describe the effects. With

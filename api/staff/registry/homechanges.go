@@ -54,25 +54,14 @@ func (h *handlers) removeHome(ctx context.Context, in *staff.ReasonBody) (*api.N
 	return nil, h.Imports.RemoveHome(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 }
 
-type transferBody struct {
-	Owners      []registry.OwnerCorrection `json:"owners" minItems:"1" maxItems:"200" doc:"all owners after the transfer; identify an owner who stays by id"`
-	On          quantity.Date              `json:"transferred_on" format:"date"`
-	Certificate string                     `json:"certificate,omitempty" maxLength:"100" doc:"the number of the new property certificate"`
-	Cause       string                     `json:"cause,omitempty" enum:"sale,inheritance,gift" doc:"the cause of the transfer; if omitted, the transfer counts as an inheritance when all outgoing owners are recorded as dead"`
-	FileIDs     []string                   `json:"file_ids,omitempty" maxItems:"20"`
-	Version     *int                       `json:"version,omitempty" doc:"the version of the home that the client read"`
-	Reason      string                     `json:"reason" minLength:"1" maxLength:"400"`
-}
+// transferBody gives the request its name in the API description.
+type transferBody registry.Transfer
 
 func (h *handlers) transferHome(ctx context.Context, in *struct {
 	staff.EndingPath
 	Body transferBody
 }) (*api.Body[sheetBody], error) {
-	b := &in.Body
-	consequences, err := h.Registry.TransferHome(ctx, api.Caller(ctx), in.ID, registry.Transfer{
-		Owners: b.Owners, On: b.On, Certificate: b.Certificate, Reason: b.Reason, Version: b.Version,
-		Cause: b.Cause, FileIDs: b.FileIDs,
-	}, in.DryRun)
+	consequences, err := h.Registry.TransferHome(ctx, api.Caller(ctx), in.ID, registry.Transfer(in.Body), in.DryRun)
 	if err != nil {
 		return nil, err
 	}

@@ -12,7 +12,6 @@ import (
 	"gongdi/api/staff"
 	"gongdi/internal/workbook"
 	"gongdi/model"
-	"gongdi/service/registry"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/roster"
 )
@@ -235,8 +234,7 @@ func (h *handlers) writeRosterTemplate(context.Context, *struct{}) (*api.File, e
 }
 
 func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[importBody]], error) {
-	imports, total, err := h.Imports.ImportsOf(ctx, api.Caller(ctx),
-		registry.Page{Offset: in.Offset(), Limit: in.PageSize})
+	imports, total, err := h.Imports.ImportsOf(ctx, api.Caller(ctx), toPage(in.Page))
 	if err != nil {
 		return nil, err
 	}
