@@ -112,7 +112,7 @@ type table struct {
 }
 
 // Open opens a spreadsheet file, and detects its format from its content. Nothing is written to disk, and src must stay
-// readable until Close. It returns ErrUnreadable or ErrTooLarge for a file that it cannot read.
+// readable while the Book is used. It returns ErrUnreadable or ErrTooLarge for a file that it cannot read.
 func Open(_ context.Context, src io.ReaderAt, size int64) (*Book, error) {
 	head := make([]byte, 8)
 	if n, err := src.ReadAt(head, 0); err != nil && !errors.Is(err, io.EOF) || n == 0 {

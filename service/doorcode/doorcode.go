@@ -98,7 +98,8 @@ type Code struct {
 	MediaType    string
 }
 
-const page = "pages/door/index"
+// Page is the page that every mini-program code (小程序码) opens.
+const Page = "pages/door/index"
 
 // Destination is the object that a scanned QR code opens. It is public and contains no personal data.
 type Destination struct {

@@ -19,9 +19,6 @@ import (
 // ErrNotDrawn is returned when WeChat fails to generate the mini-program code for a card or poster.
 var ErrNotDrawn = fault.New(fault.Unavailable, "code_not_drawn", "微信暂时没有响应，未能生成小程序码，请稍后重新打印")
 
-// Page is the page that every mini-program code (小程序码) opens.
-const Page = page
-
 // reasonsByCode maps WeChat's errcode to the message that explains to the clerk why no code was generated.
 var reasonsByCode = map[int64]string{
 	40013: "小程序的账号设置有误，请联系管理员",
@@ -56,7 +53,7 @@ func (s *Service) drawCode(ctx context.Context, label, scene string) (c Code, er
 		c.Picture, err = base64.StdEncoding.DecodeString(stored[0].PictureBase64)
 		return c, err
 	}
-	if c.Picture, c.MediaType, err = s.Platform.MiniCode(ctx, scene, page); err != nil {
+	if c.Picture, c.MediaType, err = s.Platform.MiniCode(ctx, scene, Page); err != nil {
 		slog.WarnContext(ctx, "WeChat drew no code", "error", err)
 		return c, explainNotDrawn(wechat.Code(err))
 	}

@@ -59,7 +59,7 @@ func (s *Service) BuildGroupText(ctx context.Context, w PosterContent) (GroupTex
 	}
 	if s.InBrowser {
 		k.Link = s.pageAddress(k.Scene)
-	} else if k.Link, err = s.Platform.URLLink(ctx, page, "scene="+k.Scene); err != nil {
+	} else if k.Link, err = s.Platform.URLLink(ctx, Page, "scene="+k.Scene); err != nil {
 		slog.WarnContext(ctx, "the platform makes no link; the office's own stands in", "error", err)
 		if s.Public != "" {
 			k.Link = s.pageAddress(k.Scene)

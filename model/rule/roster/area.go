@@ -48,7 +48,7 @@ func Area(text string) (quantity.Area, error) {
 // ReadExactArea parses an area (专有部分面积) as offices write it. It accepts full-width digits, a unit such as ㎡ or 平方米, and
 // thousands separators (1,234.5).
 func ReadExactArea(text string) (ExactArea, error) {
-	s := strings.ToUpper(foldText(text))
+	s := strings.ToUpper(Compact(text))
 	if strings.Trim(s, "-/\\") == "" {
 		return 0, ErrAreaBlank
 	}

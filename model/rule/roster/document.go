@@ -88,7 +88,7 @@ func IsValidOrganisationCode(code string) bool {
 // CleanDocument normalises an identity document number for comparison: half-width, upper case, without spaces, a label
 // before a colon, or surrounding quotes and full stops. A placeholder such as 无 becomes "".
 func CleanDocument(text string) string {
-	s := strings.ToUpper(foldText(text))
+	s := strings.ToUpper(Compact(text))
 	if _, after, labelled := strings.Cut(s, ":"); labelled {
 		s = after
 	}

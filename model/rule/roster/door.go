@@ -27,7 +27,7 @@ func FoldDoor(text string) string {
 	const numbers = "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ" + Numerals
 	var b strings.Builder
 	for field := range strings.FieldsSeq(otherSpellings.Replace(text)) {
-		word := strings.ToUpper(foldText(field))
+		word := strings.ToUpper(Compact(field))
 		if before := b.String(); strings.TrimRight(before, numbers) != before && strings.IndexAny(word, numbers) == 0 {
 			b.WriteByte(' ')
 		}

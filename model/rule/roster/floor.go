@@ -18,7 +18,7 @@ func Floor(text string) (int, bool) {
 	if n, err := strconv.ParseUint(text, 10, 8); err == nil && len(text) <= 2 {
 		return int(n), true
 	}
-	s := plainNumber(withoutBrackets(strings.ToUpper(foldText(text))))
+	s := plainNumber(withoutBrackets(strings.ToUpper(Compact(text))))
 	s = numeralRun.ReplaceAllStringFunc(s, ReadNumeral)
 	if m := saidFloor.FindStringSubmatch(s); m != nil {
 		n, err := strconv.Atoi(m[1])

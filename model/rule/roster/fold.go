@@ -10,9 +10,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// foldText normalises a text: it applies NFKC, removes white space and invisible characters, and unifies hyphens and
+// Compact normalises a text: it applies NFKC, removes white space and invisible characters, and unifies hyphens and
 // brackets.
-func foldText(text string) string {
+func Compact(text string) string {
 	if isPlain(text) {
 		return text
 	}
@@ -55,11 +55,8 @@ func isPlain(s string) bool {
 	return true
 }
 
-// Compact normalises the character width, hyphens and brackets of a text, and removes white space.
-func Compact(text string) string { return foldText(text) }
-
 // Fold normalises a text like Compact and converts it to lower case, for comparing headings and keywords.
-func Fold(text string) string { return strings.ToLower(foldText(text)) }
+func Fold(text string) string { return strings.ToLower(Compact(text)) }
 
 // errorValue matches spreadsheet error values such as #N/A.
 var errorValue = regexp.MustCompile(`^#(?:n/a|ref!|value!|name\?|div/0!|num!|null!|spill!|calc!|getting_data|#+$)`)
@@ -110,7 +107,7 @@ var wideBrackets = strings.NewReplacer("(", "（", ")", "）")
 // PlaceName normalises the name of an estate or a community, using the full-width brackets with which names are
 // printed.
 func PlaceName(text string) string {
-	s := wideBrackets.Replace(foldText(text))
+	s := wideBrackets.Replace(Compact(text))
 	if IsBlank(s) {
 		return ""
 	}

@@ -209,9 +209,9 @@ func HasSeveralRooms(room string) bool { return severalRooms.MatchString(room) }
 // before a numbered building, such as the estate's name, is ignored. It reports false if it finds no building or
 // stairwell, or if more text follows.
 func Section(text string) (Home, bool) {
-	if s := foldText(text); besideOthers.MatchString(s) {
+	if s := Compact(text); besideOthers.MatchString(s) {
 		return Home{Building: Building(s)}, true
 	}
 	h, rest := readLabel(buildingAndGate.ReplaceAllString(roomLabel(text), "${1}单元"))
-	return h, rest == "" && h != (Home{}) && len([]rune(foldText(text))) <= 16
+	return h, rest == "" && h != (Home{}) && len([]rune(Compact(text))) <= 16
 }

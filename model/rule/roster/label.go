@@ -41,7 +41,7 @@ func Unit(text string) string {
 	if isNormalLabel(text, "单元") {
 		return text
 	}
-	s := strings.ToUpper(foldText(text))
+	s := strings.ToUpper(Compact(text))
 	if strings.HasPrefix(s, "无单元") {
 		return ""
 	}
@@ -82,7 +82,7 @@ func isNormalLabel(text, word string) bool {
 
 // foldLabel normalises a label's characters, converts it to upper case and cuts it to 40 characters.
 func foldLabel(text string) string {
-	s := wholeNumber(strings.ToUpper(foldText(text)))
+	s := wholeNumber(strings.ToUpper(Compact(text)))
 	if r := []rune(s); len(r) > 40 {
 		s = string(r[:40])
 	}

@@ -204,7 +204,7 @@ func (read *OwnerNames) withoutAsides(part string) []string {
 }
 
 func (read *OwnerNames) judgeAside(inner string) {
-	s := foldText(inner)
+	s := Compact(inner)
 	if strings.HasPrefix(s, "等") || andOthers.FindString(s) == s && s != "" {
 		read.More = true
 	} else if !plainAside.MatchString(s) {

@@ -56,7 +56,7 @@ func (read *OwnerNames) markRoleWords(entry string) string {
 	}
 	marked := nameField.ReplaceAllStringFunc(entry, func(field string) string {
 		word := strings.TrimRight(field, fieldMarks)
-		isNote := strings.HasPrefix(foldText(field), "(")
+		isNote := strings.HasPrefix(Compact(field), "(")
 		switch {
 		case isNote && IsTenantNote(word):
 			return noteMark

@@ -21,7 +21,7 @@ func CleanPhone(text string) (string, bool) {
 	if IsMobile(text) {
 		return text, true
 	}
-	s := plainNumber(strings.ToUpper(foldText(text)))
+	s := plainNumber(strings.ToUpper(Compact(text)))
 	if _, after, labelled := strings.Cut(s, ":"); labelled {
 		s = after
 	}

@@ -48,7 +48,7 @@ func FindHints(text string) (hints []Hint) {
 	if !strings.ContainsAny(text, hintCharacters) {
 		return nil
 	}
-	text = foldText(text)
+	text = Compact(text)
 	for _, at := range hintWords.FindAllStringSubmatchIndex(text, -1) {
 		before := text[:at[0]]
 		nearby := before[max(0, len(before)-60):]

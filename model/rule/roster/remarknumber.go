@@ -96,7 +96,7 @@ func findNumbers(text []rune) (found []secret) {
 // preceding text, lead, must not label them as an ID document's number.
 func isPhoneAfter(lead, digits string) bool {
 	_, isValid := CleanPhone(digits)
-	lead = strings.ToUpper(foldText(lead))
+	lead = strings.ToUpper(Compact(lead))
 	return isValid && (strings.HasSuffix(lead, "TEL") || !documentLead.MatchString(lead))
 }
 

@@ -102,7 +102,7 @@ var (
 
 // UseOf parses a home's use (房屋用途). It returns "" for a blank text and OtherUse for an unrecognised one.
 func UseOf(text string) Use {
-	s := foldText(text)
+	s := Compact(text)
 	if main := withoutBrackets(s); main != "" && notForHome.Replace(main) != "" {
 		s = main
 	}
@@ -135,7 +135,7 @@ var (
 // BuiltYear parses a year of completion (建成年份): 1996, 1996年, 1996-05, 98年, or a spreadsheet's serial date counted from
 // 1899-12-30.
 func BuiltYear(text string) (int, bool) {
-	s := plainNumber(foldText(text))
+	s := plainNumber(Compact(text))
 	for _, form := range []*regexp.Regexp{fullYear, compact} {
 		if m := form.FindStringSubmatch(s); m != nil {
 			n, err := strconv.Atoi(m[1])

@@ -59,7 +59,7 @@ type Representative struct {
 	FullName    string
 	PhoneMasked string
 	Explained   string
-	Papers      []string
+	Papers      []string `gorm:"-"`
 }
 
 // Represent records a pending representation (代表资格), by which somebody votes in an owner's place, with its supporting
@@ -319,20 +319,16 @@ func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
 }
 
 func (s *Service) readRepresentative(db *gorm.DB, id string) (Representative, error) {
-	var row struct {
-		model.Representation
-		Label, OwnerMasked string
-	}
+	var out Representative
 	if err := db.Raw(`SELECT r.*, p.label, COALESCE(o.name_masked, '') AS owner_masked FROM representations r
 JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_id WHERE r.id = ?`,
-		id).Take(&row).Error; err != nil {
+		id).Take(&out).Error; err != nil {
 		return Representative{}, fmt.Errorf("read representation %s: %w", id, err)
 	}
-	out := Representative{Representation: row.Representation, Label: row.Label, OwnerMasked: row.OwnerMasked,
-		Papers: []string{}}
-	name, errName := s.Vault.Decrypt(NameField, row.Name)
-	phone, errPhone := s.Vault.Decrypt(representativePhone, row.Phone)
-	words, errWords := s.Vault.Decrypt(representationWords, row.Words)
+	out.Papers = []string{}
+	name, errName := s.Vault.Decrypt(NameField, out.Name)
+	phone, errPhone := s.Vault.Decrypt(representativePhone, out.Phone)
+	words, errWords := s.Vault.Decrypt(representationWords, out.Words)
 	if err := errors.Join(errName, errPhone, errWords); err != nil {
 		return out, fmt.Errorf("read representation %s: %w", id, err)
 	}
