@@ -41,7 +41,8 @@ type Decision struct {
 // same outcome, it confirms that proposal; if a different one, it returns endings.ErrWaiting.
 func (s *Service) Decide(ctx context.Context, caller model.Caller, d *Doubt, in Decision,
 	dryRun bool) (*endings.View, error) {
-	if err := s.sealIfOver(ctx, d); err != nil {
+	// A vote whose counting has ended is sealed (封存) before a ruling can affect it.
+	if err := s.Voting.SealIfOverByID(ctx, d.MotionID); err != nil {
 		return nil, err
 	}
 	waiting, err := endings.FindProposal(s.DB.Read(ctx), KindDecided, d.ID)

@@ -15,7 +15,6 @@ import (
 	"gongdi/model/rule/title"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
-	"gongdi/service/voting/motion"
 )
 
 // Errors returned when an owner tries to declare that a ballot or other record entered by staff is not theirs (否认).
@@ -78,7 +77,8 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 	if err != nil {
 		return DoubtState{}, err
 	}
-	if err := s.sealIfOver(ctx, first); err != nil {
+	// A vote whose counting has ended is sealed (封存) before a denial can affect it.
+	if err := s.Voting.SealIfOverByID(ctx, first.MotionID); err != nil {
 		return DoubtState{}, err
 	}
 	// The cached tally of a sealed vote includes the number of disputed ballots.
@@ -96,21 +96,6 @@ func (s *Service) Deny(ctx context.Context, caller model.Caller, t *Target, in D
 		}
 		return DoubtState{ID: d.ID, Status: d.Status}, err
 	})
-}
-
-// sealIfOver finalises the result (封存) of the vote that the dispute d concerns, if there is such a vote and its
-// counting period has ended. The result stays open if finalising is suspended or postponed. Call it before recording an
-// owner's denial of a ballot (否认), or a clerk's ruling on one.
-func (s *Service) sealIfOver(ctx context.Context, d *Doubt) error {
-	if d.MotionID == "" {
-		return nil
-	}
-	m, err := motion.Read(s.DB.Read(ctx), d.MotionID)
-	if err != nil {
-		return err
-	}
-	_, err = s.Voting.SealIfOver(ctx, m)
-	return err
 }
 
 // lockHomeAndVote takes database locks on the home and the vote, if any, of a disputed act, and returns the vote.

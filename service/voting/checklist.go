@@ -20,13 +20,13 @@ import (
 func (s *Service) Tick(ctx context.Context, caller model.Caller, id string, c ticks.Change) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		m, err := s.LockMotion(tx, id)
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case m.Stage == model.StageDraft:
-			return motion.ErrNotPublished
-		case !s.Doors.MayRecordService(m):
-			return motion.ClosedError(m)
+		}
+		if err := motion.CheckRunning(m, s.Now()); err != nil {
+			return err
+		}
+		switch {
 		case c.Code == way.EnterPapers && c.Done && m.FindNoneCame(s.Now()) != nil:
 			return s.confirmNoneCame(ctx, tx, caller, m)
 		case c.Code == way.EnterPapers && c.Done && s.Now().Before(m.ClosesAt) && caller.Role != model.RoleStreet:

@@ -187,6 +187,19 @@ func (s *Service) SealIfOver(ctx context.Context, m *model.Motion) (*model.Motio
 	return sealed.FindMotion(m.ID), nil
 }
 
+// SealIfOverByID is SealIfOver for a caller that has only the motion's id. It does nothing if the id is empty.
+func (s *Service) SealIfOverByID(ctx context.Context, id string) error {
+	if id == "" {
+		return nil
+	}
+	m, err := motion.Read(s.DB.Read(ctx), id)
+	if err != nil {
+		return err
+	}
+	_, err = s.SealIfOver(ctx, m)
+	return err
+}
+
 // FindCurrent is like FindForStaff, but first does what the clock owes a vote whose counting period has ended. So staff
 // can finish a vote's open matters whether or not the job has postponed it yet.
 func (s *Service) FindCurrent(request context.Context, caller model.Caller, id string) (*model.Motion, error) {

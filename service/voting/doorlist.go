@@ -52,7 +52,7 @@ func (r *records) readDoors(db *gorm.DB, m *model.Motion) (list []sealedDoor, _ 
 	}
 	counted := make(map[string]*model.RollVoter, len(r.voters))
 	for i := range r.voters {
-		if v := &r.voters[i]; v.Choice != "" && v.Choice != vote.Invalid {
+		if v := &r.voters[i]; v.Choice.TakesPart() {
 			counted[v.ID] = v
 		}
 	}

@@ -155,20 +155,12 @@ func (s *Service) announceStanding(r *endings.Run, whole, m *model.Motion) error
 // notifyOfStanding sends n, a message that a decision's validity has changed, to the residents who receive the vote's
 // result, such as the voters and owners who have bought a home since.
 func (s *Service) notifyOfStanding(r *endings.Run, whole *model.Motion, n messages.Notification) error {
-	for last, told := "", 0; ; {
-		residents, err := s.Authority.ResidentsToNotify(r.Tx, whole, model.RemindResult, false, last, notifyBatchSize)
-		if err != nil {
-			return err
-		}
-		if err := messages.Send(r.Tx, residents, n, r.Now); err != nil {
-			return err
-		}
-		if told += len(residents); len(residents) < notifyBatchSize {
-			r.Describe("在手机的“消息”里通知已绑定房屋的居民 %d 人", told)
-			return nil
-		}
-		last = residents[len(residents)-1]
+	told, err := s.notifyResidents(r.Tx, whole, model.RemindResult, false, n, r.Now)
+	if err != nil {
+		return err
 	}
+	r.Describe("在手机的“消息”里通知已绑定房屋的居民 %d 人", told)
+	return nil
 }
 
 // MarkNoticeTitle returns a notice's title as shown to residents. If the notice is about a vote whose decision is

@@ -110,14 +110,10 @@ func (s *Service) Cancel(ctx context.Context, caller model.Caller, id, reason st
 
 func (s *Service) cancelMotion(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion,
 	reason string) error {
-	switch m.StatusAt(s.Now()) {
-	case model.StatusDraft:
-		return motion.ErrNotPublished
-	case model.StatusClosed, model.StatusCancelled:
-		return motion.ClosedError(m)
-	case model.StatusScheduled, model.StatusOpen, model.StatusCounting:
-	}
 	now := s.Now()
+	if err := motion.CheckRunning(m, now); err != nil {
+		return err
+	}
 	m.Stage, m.CancelledAt, m.CancelReason, m.UpdatedAt = model.StageCancelled, &now, reason, now
 	m.SetHold(nil)
 	if err := s.saveOutcome(tx, m); err != nil {

@@ -8,7 +8,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/motion"
@@ -29,7 +28,7 @@ func (s *Service) AppendFinancing(tx *gorm.DB, motionID, financing, outdated str
 	if err != nil || of.Stage != model.StageDraft {
 		return err
 	}
-	m, err := store.LockOne[model.Motion](s.DB, tx, "motion", "motions", of.VoteID())
+	m, err := s.LockMotion(tx, of.VoteID())
 	if err != nil {
 		return err
 	}

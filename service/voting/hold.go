@@ -96,19 +96,22 @@ func hadHold(tx *gorm.DB, m *model.Motion, hold model.Hold) (bool, error) {
 }
 
 func (s *Service) notifyVoters(tx *gorm.DB, m *model.Motion, n messages.Notification) error {
-	return s.notifyResidents(tx, m, n, false)
+	_, err := s.notifyResidents(tx, m, model.RemindOpened, false, n, s.Now())
+	return err
 }
 
-// notifyResidents sends n to the residents who may vote. If onlySilent is true, homes that have already taken part are
-// skipped.
-func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, n messages.Notification, onlySilent bool) error {
+// notifyResidents sends n to the residents who get reminders of the given kind, and returns their number. If onlySilent
+// is true, homes that have already taken part are skipped.
+func (s *Service) notifyResidents(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, onlySilent bool,
+	n messages.Notification, now time.Time) (told int, _ error) {
 	for last := ""; ; {
-		residents, err := s.Authority.ResidentsToNotify(tx, m, model.RemindOpened, onlySilent, last, notifyBatchSize)
+		residents, err := s.Authority.ResidentsToNotify(tx, m, kind, onlySilent, last, notifyBatchSize)
 		if err != nil {
-			return err
+			return told, err
 		}
-		if err := messages.Send(tx, residents, n, s.Now()); err != nil || len(residents) < notifyBatchSize {
-			return err
+		told += len(residents)
+		if err := messages.Send(tx, residents, n, now); err != nil || len(residents) < notifyBatchSize {
+			return told, err
 		}
 		last = residents[len(residents)-1]
 	}

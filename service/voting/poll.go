@@ -102,5 +102,6 @@ func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = "时间延长了，您家还没有回答"
 	n.Text = n.PushText + "：" + m.Title + "\n延长到" + messages.FormatInstant(m.ClosesAt) + "截止。"
-	return s.notifyResidents(tx, m, n, true)
+	_, err := s.notifyResidents(tx, m, model.RemindOpened, true, n, s.Now())
+	return err
 }

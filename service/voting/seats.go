@@ -47,11 +47,8 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.M
 func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.Caller, m, of *model.Motion, code,
 	reason string) error {
 	now := s.Now()
-	if m.Stage == model.StageDraft {
-		return motion.ErrNotPublished
-	}
-	if status := m.StatusAt(now); status == model.StatusClosed || status == model.StatusCancelled {
-		return motion.ClosedError(m)
+	if err := motion.CheckRunning(m, now); err != nil {
+		return err
 	}
 	options := m.Contest.Options
 	if q := assembly.QuestionIn(m, of.ID); q != nil {

@@ -5,11 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/count"
-	"gongdi/service/voting/motion"
 )
 
 const (
@@ -52,12 +50,9 @@ func (s *Service) loadTally(request context.Context, id string) (*count.Tally, e
 	if ok {
 		return kept, nil
 	}
-	m, err := motion.Read(s.DB.Read(ctx), id)
+	m, err := s.FindPublished(ctx, id)
 	if err != nil {
 		return nil, err
-	}
-	if m.Stage == model.StageDraft {
-		return nil, fault.ErrNotFound
 	}
 	if m.AssemblyID != "" {
 		s.assemblies.Store(id, m.AssemblyID)

@@ -59,7 +59,8 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	}
 	decided := make([]DecisionResult, len(ids))
 	for subject, some := range bySubject {
-		if err := s.runDueSeal(ctx, subject); err != nil {
+		// Whether an answer can still be accepted must not depend on when the background job seals (封存) the poll.
+		if err := s.Voting.SealIfOverByID(ctx, subject.MotionID); err != nil {
 			return nil, err
 		}
 		var answers []*answer
@@ -82,21 +83,6 @@ func (s *Service) Decide(ctx context.Context, caller model.Caller, d Decisions) 
 	}
 	// drop the empty entries left by an id that was listed twice
 	return slices.DeleteFunc(decided, func(d DecisionResult) bool { return d.ID == "" }), nil
-}
-
-// runDueSeal does at once what the background job would do for a poll whose counting period has ended: it makes the
-// result final (封存) or postpones that. It is called before a clerk decides on unverified residents' answers, so that
-// whether they can still be accepted does not depend on the job's timing.
-func (s *Service) runDueSeal(ctx context.Context, subject Subject) error {
-	if subject.MotionID == "" {
-		return nil
-	}
-	m, err := s.Voting.FindPublished(ctx, subject.MotionID)
-	if err != nil {
-		return err
-	}
-	_, err = s.Voting.SealIfOver(ctx, m)
-	return err
 }
 
 // groupDecisions checks that the caller may accept or refuse the answers in d, which unverified residents gave on their

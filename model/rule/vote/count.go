@@ -14,6 +14,9 @@ const (
 	Invalid Choice = "invalid"
 )
 
+// TakesPart reports whether a ballot with this choice counts as participation.
+func (c Choice) TakesPart() bool { return c != "" && c != Invalid }
+
 // A Count is a number of voters (人数) with their total exclusive area (专有部分面积).
 type Count struct {
 	Heads int64

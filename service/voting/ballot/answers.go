@@ -57,7 +57,7 @@ func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 	if err != nil {
 		return err
 	}
-	if row.CurrentVersion == 0 || row.Choice == "" || row.Choice == vote.Invalid {
+	if row.CurrentVersion == 0 || !row.Choice.TakesPart() {
 		return s.Surveys.WithdrawHousehold(tx, v, home)
 	}
 	b, err := readBallot(tx, row.MotionID, row.ID, row.CurrentVersion)

@@ -9,7 +9,6 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/rule/vote"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
 	"gongdi/service/waiting/answercount"
@@ -105,7 +104,7 @@ func (s *Service) openDispute(ctx context.Context, v *OwnVoter) (*model.Dispute,
 func (s *Service) readStandingBallots(ctx context.Context, voters []model.RollVoter) (map[string]*model.Ballot, error) {
 	var keys [][]any
 	for _, v := range voters {
-		if v.Choice != "" && v.Choice != vote.Invalid {
+		if v.Choice.TakesPart() {
 			keys = append(keys, []any{v.MotionID, v.CurrentVersion, v.ID})
 		}
 	}

@@ -14,8 +14,7 @@ func isOutranked(row *model.RollVoter, ledger vote.Ledger, as model.Relation) bo
 	if as.IsNonOwner() {
 		return ledger.HasOwnersAnswer()
 	}
-	isValid := row.Choice != "" && row.Choice != vote.Invalid
-	return as == model.RelationAgent && row.ByOwner && isValid && row.Channel != vote.Proxy
+	return as == model.RelationAgent && row.ByOwner && row.Choice.TakesPart() && row.Channel != vote.Proxy
 }
 
 // outranksPhone reports whether b is an owner's valid paper, and the voter's latest phone ballot among versions is a

@@ -95,7 +95,7 @@ func (t *Tally) addParts(voters []Voter) *Tally {
 		key := tallyRow{Building: v.Building, Unit: v.Unit, Channel: v.Channel, Choice: v.Choice,
 			InvalidReason: v.InvalidReason}
 		groups[key] = groups[key].Add(one)
-		if v.Choice != "" && v.Choice != vote.Invalid {
+		if v.Choice.TakesPart() {
 			proofs[v.Proof] = proofs[v.Proof].Add(one)
 		}
 	}

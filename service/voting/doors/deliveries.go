@@ -150,7 +150,7 @@ func parseTrackingNumber(typed string) (string, error) {
 
 // MayRecordService reports whether a vote's ballot deliveries (送达) can still be recorded or changed.
 func (s *Service) MayRecordService(m *model.Motion) bool {
-	return m.Stage == model.StagePublished && m.StatusAt(s.Now()) != model.StatusClosed
+	return motion.CheckRunning(m, s.Now()) == nil
 }
 
 // lockForService locks a motion before staff change the records of who was given the ballot (送达). Other clerks and the
@@ -158,13 +158,11 @@ func (s *Service) MayRecordService(m *model.Motion) bool {
 // these records cannot be changed now.
 func (s *Service) lockForService(tx *gorm.DB, motionID string) (*model.Motion, error) {
 	m, err := s.LockMotion(tx, motionID)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case m.Stage == model.StageDraft:
-		return nil, motion.ErrNotPublished
-	case !s.MayRecordService(m):
-		return nil, motion.ClosedError(m)
+	}
+	if err := motion.CheckRunning(m, s.Now()); err != nil {
+		return nil, err
 	}
 	return m, figurelog.Record(tx, figurelog.Motion, m.ID)
 }

@@ -14,7 +14,6 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
-	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -191,7 +190,7 @@ func (s *Service) readDoors(ctx context.Context, motionID string, ids []string) 
 
 // ParticipationOf returns whether and through which channel a voter took part. It never reveals the choice.
 func ParticipationOf(v *model.RollVoter) Participation {
-	if v.Choice == "" || v.Choice == vote.Invalid {
+	if !v.Choice.TakesPart() {
 		return NotYet
 	}
 	return Participation(v.Channel)

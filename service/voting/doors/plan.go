@@ -155,7 +155,7 @@ func (p *Plan) addDoor(r *doorRow) {
 
 func (r *doorRow) doorState() State {
 	switch {
-	case r.Choice != "" && r.Choice != vote.Invalid:
+	case r.Choice.TakesPart():
 		return TookPart
 	case r.Unconfirmed > 0:
 		return Unconfirmed

@@ -7,6 +7,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -111,6 +112,19 @@ func ClosedError(m *model.Motion) error {
 		return ErrCalledOff
 	}
 	return ErrClosed
+}
+
+// CheckRunning checks that a motion is published and that its counting has not ended. It returns ErrNotPublished for a
+// draft, and ClosedError for a closed or cancelled motion.
+func CheckRunning(m *model.Motion, now time.Time) error {
+	switch m.StatusAt(now) {
+	case model.StatusDraft:
+		return ErrNotPublished
+	case model.StatusClosed, model.StatusCancelled:
+		return ClosedError(m)
+	default:
+		return nil
+	}
 }
 
 const motionByID = "SELECT * FROM motions WHERE id = ?"

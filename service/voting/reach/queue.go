@@ -76,7 +76,7 @@ func newQueue(m *model.Motion, voters []Voter, calls []model.PhoneCall, staffID 
 	var all, tookPart vote.Count
 	for i := range voters {
 		v := &voters[i]
-		if all = all.Add(v.weight()); v.tookPart() {
+		if all = all.Add(v.weight()); v.Choice.TakesPart() {
 			tookPart = tookPart.Add(v.weight())
 		}
 		if v.Pending() {

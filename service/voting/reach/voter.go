@@ -44,9 +44,7 @@ type Contact struct {
 
 // Pending reports whether the voter has yet to vote: they have no valid ballot, and no paper ballot of theirs awaits
 // confirmation.
-func (v *Voter) Pending() bool { return !v.tookPart() && v.Unconfirmed == 0 }
-
-func (v *Voter) tookPart() bool { return v.Choice != "" && v.Choice != vote.Invalid }
+func (v *Voter) Pending() bool { return !v.Choice.TakesPart() && v.Unconfirmed == 0 }
 
 func (v *Voter) weight() vote.Count { return vote.Count{Heads: 1, Area: v.Area} }
 

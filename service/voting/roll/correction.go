@@ -50,7 +50,7 @@ func (s *Service) ProposeCorrection(ctx context.Context, caller model.Caller, mo
 func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Caller, m *model.Motion, homes []string,
 	reason string, papers []string) (CorrectionView, error) {
 	var out CorrectionView
-	if err := s.checkCorrectable(m); err != nil {
+	if err := motion.CheckRunning(m, s.Now()); err != nil {
 		return out, err
 	}
 	plan, err := s.planCorrection(tx, m, homes)
@@ -78,17 +78,6 @@ func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Calle
 }
 
 func correctionPapers(id string) model.About { return model.About{Type: "roll_correction", ID: id} }
-
-func (s *Service) checkCorrectable(m *model.Motion) error {
-	switch m.StatusAt(s.Now()) {
-	case model.StatusScheduled, model.StatusOpen, model.StatusCounting:
-		return nil
-	case model.StatusDraft:
-		return motion.ErrNotPublished
-	case model.StatusClosed, model.StatusCancelled:
-	}
-	return motion.ClosedError(m)
-}
 
 // ApplyCorrection applies a voter roll correction that another staff member proposed. The roll's digest is recomputed,
 // and the changed lines before and after are stored as evidence.
@@ -175,7 +164,7 @@ func (s *Service) openCorrection(tx *gorm.DB, caller model.Caller, m *model.Moti
 	if err := identity.CheckDifferentPerson(caller, c.ProposedBy, ErrOwnCorrection); err != nil {
 		return nil, err
 	}
-	return c, s.checkCorrectable(m)
+	return c, motion.CheckRunning(m, s.Now())
 }
 
 func saveCorrection(tx *gorm.DB, c *model.RollCorrection) error {
