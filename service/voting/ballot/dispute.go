@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -56,11 +55,10 @@ func (s *Service) Dispute(ctx context.Context, caller model.Caller, e authority.
 		if err != nil {
 			return nil, err
 		}
+		if err := mayReplace(ledger); err != nil {
+			return nil, err
+		}
 		switch current := ledger.Current(); {
-		case ledger.OpenDispute().Version > 0:
-			return nil, ErrBallotDisputed
-		case ledger.Settled():
-			return nil, ErrBallotSettled
 		case current.Version == 0 || current.Choice == vote.Invalid:
 			return nil, ErrNothingToDispute
 		case versions[current.Version-1].ResidentID == caller.ID:
@@ -304,13 +302,5 @@ func endDispute(tx *gorm.DB, motionID, voterID string, version int, status model
 func notifyOfDispute(tx *gorm.DB, d *model.Dispute, residents []string, text string) error {
 	return messages.Send(tx, slices.Clone(residents), messages.Notification{
 		Kind: "ballot_dispute", AboutType: "motion", AboutID: d.MotionID, Text: text, PushText: "家里人对投的票有不同意见",
-	}, lastStepAt(d))
-}
-
-// lastStepAt returns the time at which a dispute ended or, if it is still open, was opened.
-func lastStepAt(d *model.Dispute) time.Time {
-	if d.EndedAt != nil {
-		return *d.EndedAt
-	}
-	return d.OpenedAt
+	}, *cmp.Or(d.EndedAt, &d.OpenedAt))
 }

@@ -36,9 +36,10 @@ AND c.version IN (v.current_version, v.unconfirmed, v.open_conflict))) ORDER BY 
 
 // agentPapers groups the proxy paper ballots that name the same agent.
 type agentPapers struct {
-	name   string
-	voters map[string]bool
-	homes  []string
+	name     string
+	voters   map[string]bool
+	homes    []string
+	isBarred bool // the agent has the name of a person who may not be an agent
 }
 
 func (a *agentPapers) warn(code, remedy, finding string) ProxyWarning {
@@ -53,16 +54,12 @@ func (s *Service) ProxyWarnings(db *gorm.DB, m *model.Motion) ([]ProxyWarning, e
 
 // FindAgentIrregularities returns what ProxyWarnings warns of, as numbers without names or homes for the result.
 func (s *Service) FindAgentIrregularities(db *gorm.DB, m *model.Motion) (found model.Irregularities, _ error) {
-	agents, err := s.papersByAgent(db, m.ID)
-	if err != nil || len(agents) == 0 {
-		return found, err
-	}
-	barred, err := s.Authority.BarredNames(db, m.AreaCode)
+	agents, err := s.papersByAgent(db, m)
 	if err != nil {
 		return found, err
 	}
 	for _, a := range agents {
-		if barred[roster.NameKey(a.name)] {
+		if a.isBarred {
 			found.BarredPapers += len(a.voters)
 		}
 		if most := s.Terms.MaxPrincipals(); len(a.voters) > most {
@@ -86,11 +83,7 @@ func (s *Service) WarningsOnEntry(ctx context.Context, p Paper) ([]ProxyWarning,
 }
 
 func (s *Service) warnOfProxies(db *gorm.DB, m *model.Motion, onlyVoter string) ([]ProxyWarning, error) {
-	agents, err := s.papersByAgent(db, m.ID)
-	if err != nil || len(agents) == 0 {
-		return nil, err
-	}
-	barred, err := s.Authority.BarredNames(db, m.AreaCode)
+	agents, err := s.papersByAgent(db, m)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +93,7 @@ func (s *Service) warnOfProxies(db *gorm.DB, m *model.Motion, onlyVoter string) 
 			continue
 		}
 		name, papers := roster.MaskName(roster.Person, a.name), len(a.voters)
-		if barred[roster.NameKey(a.name)] {
+		if a.isBarred {
 			warnings = append(warnings, a.warn("proxy_agent_barred", "请改按无效票录入",
 				fmt.Sprintf("代理人 %s 与工作人员或不得担任代理人的人员同名，涉及 %d 张委托票。", name, papers)))
 		}
@@ -112,10 +105,17 @@ func (s *Service) warnOfProxies(db *gorm.DB, m *model.Motion, onlyVoter string) 
 	return warnings, nil
 }
 
-func (s *Service) papersByAgent(db *gorm.DB, motionID string) ([]*agentPapers, error) {
+func (s *Service) papersByAgent(db *gorm.DB, m *model.Motion) ([]*agentPapers, error) {
 	var rows []struct{ VoterID, Proxy, Label string }
-	if err := db.Raw(proxyPapers, motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the proxy papers of motion %s: %w", motionID, err)
+	if err := db.Raw(proxyPapers, m.ID).Scan(&rows).Error; err != nil {
+		return nil, fmt.Errorf("list the proxy papers of motion %s: %w", m.ID, err)
+	}
+	if len(rows) == 0 {
+		return nil, nil
+	}
+	barred, err := s.Authority.BarredNames(db, m.AreaCode)
+	if err != nil {
+		return nil, err
 	}
 	var agents []*agentPapers
 	byName := map[string]*agentPapers{}
@@ -130,7 +130,7 @@ func (s *Service) papersByAgent(db *gorm.DB, motionID string) ([]*agentPapers, e
 		}
 		key := roster.NameKey(proxy.Agent)
 		if byName[key] == nil {
-			byName[key] = &agentPapers{name: proxy.Agent, voters: map[string]bool{}}
+			byName[key] = &agentPapers{name: proxy.Agent, voters: map[string]bool{}, isBarred: barred[key]}
 			agents = append(agents, byName[key])
 		}
 		a := byName[key]

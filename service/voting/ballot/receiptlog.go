@@ -114,20 +114,17 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 		if err := takesPaper(m, s.Now()); err != nil {
 			return err
 		}
-		var rows []model.PaperReceipt
-		if err := tx.Raw(receiptOfMotion, motionID, id).Scan(&rows).Error; err != nil {
-			return fmt.Errorf("find papers of motion %s: %w", motionID, err)
-		}
+		stored, err := store.One[model.PaperReceipt](tx, "receipt "+id, receiptOfMotion, motionID, id)
 		switch {
-		case len(rows) == 0:
-			return fault.ErrNotFound
-		case rows[0].StruckAt != nil:
+		case err != nil:
+			return err
+		case stored.StruckAt != nil:
 			return ErrReceiptStruck
-		case rows[0].OfAnswers:
+		case stored.OfAnswers:
 			return ErrReceiptOfAnswers
 		}
 		now := s.Now()
-		line.PaperReceipt = rows[0]
+		line.PaperReceipt = *stored
 		line.StruckAt, line.StruckBy, line.StruckReason = &now, caller.ID, reason
 		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(&line.PaperReceipt).Error; err != nil {
 			return fmt.Errorf("strike papers of motion %s: %w", motionID, err)
