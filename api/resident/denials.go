@@ -25,7 +25,7 @@ func (h *handlers) registerDenials(a *api.API) {
 	seen.Status = http.StatusNoContent
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, seen), h.markEntrySeen)
 	scan := getRoute("/me/entries/{entry_id}/scans/{file_id}", tag, "a scan of one's own entry")
-	api.Handle(a, doubtbody.OnTarget(h.Doubts, scan), h.showEntryScan)
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, scan), h.showEntryScan)
 }
 
 func (h *handlers) listEntries(ctx context.Context, in *struct {
@@ -46,12 +46,12 @@ func (h *handlers) markEntrySeen(ctx context.Context, t *doubts.Target, in *stru
 	return nil, h.Doubts.MarkSeen(ctx, api.Caller(ctx).ID, t, in.Body.Amount)
 }
 
-func (h *handlers) showEntryScan(ctx context.Context, in *struct {
+func (h *handlers) showEntryScan(ctx context.Context, t *doubts.Target, in *struct {
 	EntryID string `path:"entry_id"`
 	FileID  string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	about, err := h.Doubts.FindOwnScan(ctx, api.Caller(ctx).ID, in.EntryID, in.FileID)
+	about, err := h.Doubts.FindOwnScan(ctx, t, in.FileID)
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,6 @@
 package doubts
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -221,12 +220,8 @@ func findScan(db *gorm.DB, papers []model.About, fileID string) (model.About, er
 
 // FindOwnScan authorises a resident to view the scan of a paper, such as a ballot, that staff entered in their name. It
 // returns the record to which the scan is attached, or a not-found error if the resident may not see it.
-func (s *Service) FindOwnScan(ctx context.Context, residentID, entryID, fileID string) (model.About, error) {
-	own, err := s.listOwn(s.DB.Read(ctx), residentID)
-	if d := findDoubtByID(own, entryID); d != nil {
-		return findScan(s.DB.Read(ctx), d.listShownPapers(true), fileID)
-	}
-	return model.About{}, cmp.Or[error](err, fault.ErrNotFound)
+func (s *Service) FindOwnScan(ctx context.Context, t *Target, fileID string) (model.About, error) {
+	return findScan(s.DB.Read(ctx), t.entry.listShownPapers(true), fileID)
 }
 
 // OpenScan is called when somebody opens a scanned paper of a disputed ballot, signature or the like (存疑事项). It returns

@@ -147,5 +147,5 @@ func (h *handlers) correctionPaper(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	return in.Show(ctx, h.Files, h.Voting.Roll.PapersOfCorrection(in.CorrectionID), in.FileID)
+	return in.Show(ctx, h.Files, roll.PapersOfCorrection(in.CorrectionID), in.FileID)
 }

@@ -114,5 +114,5 @@ func (h *handlers) grantPicture(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	return in.Show(ctx, h.Files, h.Voting.Authority.PapersOfGrant(in.ID), in.FileID)
+	return in.Show(ctx, h.Files, authority.PapersOfGrant(in.ID), in.FileID)
 }

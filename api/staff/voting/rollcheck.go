@@ -100,5 +100,5 @@ func (h *handlers) reportPicture(ctx context.Context, in *struct {
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
-	return in.Show(ctx, h.Files, h.Voting.Roll.PictureOf(in.ReportID), in.FileID)
+	return in.Show(ctx, h.Files, roll.PictureOf(in.ReportID), in.FileID)
 }

@@ -226,7 +226,8 @@ func (s *Service) MayCastIn(db *gorm.DB, residentID, motionID, voterID string) (
 		return e, ErrGrantOffRoll
 	}
 	// The voter is somebody else's, or does not exist.
-	return e, cmp.Or(hasVoter(db, motionID, voterID), error(ErrNotYourBallot))
+	_, err = roll.FindVoter(db, motionID, voterID)
+	return e, cmp.Or(err, error(ErrNotYourBallot))
 }
 
 // entitlementByTies returns a resident's right to vote in a motion, as given by the links between their own account and
@@ -262,20 +263,6 @@ func kindOf(db *gorm.DB, motionID string) (kind model.MotionKind, _ error) {
 		return "", fmt.Errorf("find the kind of motion %s: %w", motionID, err)
 	}
 	return kind, nil
-}
-
-const voterThere = "SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ?"
-
-// hasVoter returns fault.ErrNotFound if the voter is not on the motion's voter roll.
-func hasVoter(db *gorm.DB, motionID, voterID string) error {
-	var n int64
-	if err := db.Raw(voterThere, motionID, voterID).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find a voter in motion %s: %w", motionID, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
 }
 
 const ofResident = "b.resident_id = ?"

@@ -63,12 +63,9 @@ type GrantDetails struct {
 //
 // Law: Civil Code arts 165, 169.
 func (s *Service) CreateGrant(ctx context.Context, caller model.Caller, o GrantRequest) (GrantDetails, error) {
-	motionID, err := s.motionOfVoter(ctx, o.VoterID)
+	motionID, err := s.motionOfVoter(ctx, o.VoterID, o.MotionID)
 	if err != nil {
 		return GrantDetails{}, err
-	}
-	if o.MotionID != "" && o.MotionID != motionID {
-		return GrantDetails{}, fault.InvalidField("body.motion_id", "这一户不在该表决的名册上")
 	}
 	e, err := s.MayCast(ctx, caller, motionID, o.VoterID)
 	if err == nil && (e.Relation != model.RelationOwner) {
@@ -115,7 +112,9 @@ func digestOfToken(token string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-func (s *Service) motionOfVoter(ctx context.Context, voterID string) (string, error) {
+// motionOfVoter returns the id of the motion on whose roll a grant's voter is. If the grant is limited to a motion,
+// that must be the same one.
+func (s *Service) motionOfVoter(ctx context.Context, voterID, limitedTo string) (string, error) {
 	var ids []string
 	if err := s.DB.Read(ctx).Raw("SELECT DISTINCT motion_id FROM roll_properties WHERE voter_id = ?",
 		voterID).Scan(&ids).Error; err != nil {
@@ -123,6 +122,9 @@ func (s *Service) motionOfVoter(ctx context.Context, voterID string) (string, er
 	}
 	if len(ids) == 0 {
 		return "", fault.InvalidField("body.voter_id", "没有这一户")
+	}
+	if limitedTo != "" && limitedTo != ids[0] {
+		return "", fault.InvalidField("body.motion_id", "这一户不在该表决的名册上")
 	}
 	return ids[0], nil
 }

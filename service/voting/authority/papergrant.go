@@ -45,12 +45,9 @@ type PaperGrant struct {
 
 // EnterGrant records a power of attorney on paper. Another staff member must approve it; see DecideGrant.
 func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGrant) (PaperGrantView, error) {
-	motionID, err := s.motionOfVoter(ctx, p.VoterID)
+	motionID, err := s.motionOfVoter(ctx, p.VoterID, p.MotionID)
 	if err != nil {
 		return PaperGrantView{}, err
-	}
-	if p.MotionID != "" && p.MotionID != motionID {
-		return PaperGrantView{}, fault.InvalidField("body.motion_id", "这一户不在该表决的名册上")
 	}
 	number, sound := roster.CleanPhone(p.AgentPhone)
 	if !sound {
@@ -80,7 +77,7 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 		}
 		// The token is never handed out; it only keeps the column unique.
 		g.TokenHash = digestOfToken(s.tokenOf(g.ID))
-		if err := files.Attach(tx, caller, grantPapers(g.ID), p.Pictures, "body.file_ids"); err != nil {
+		if err := files.Attach(tx, caller, PapersOfGrant(g.ID), p.Pictures, "body.file_ids"); err != nil {
 			return PaperGrantView{}, err
 		}
 		if _, err := s.insertGrant(tx, g, motionID, p.VoterID); err != nil {
@@ -94,7 +91,8 @@ func (s *Service) EnterGrant(ctx context.Context, caller model.Caller, p PaperGr
 	})
 }
 
-func grantPapers(id string) model.About { return model.About{Type: "grant", ID: id} }
+// PapersOfGrant returns the reference under which the pictures of a power of attorney are attached.
+func PapersOfGrant(id string) model.About { return model.About{Type: "grant", ID: id} }
 
 // DecideGrant approves or refuses a paper power of attorney (授权委托书) that another staff member entered. Staff can also
 // revoke an active one at the owner's request, by refusing it. Revoking fails with ErrGrantUsed if the power of
@@ -113,7 +111,10 @@ func (s *Service) DecideGrant(ctx context.Context, caller model.Caller, id strin
 		if err := saveGrant(tx, g); err != nil {
 			return PaperGrantView{}, err
 		}
-		err = s.Audit.Record(ctx, tx, grantEntry(caller, g))
+		err = s.Audit.Record(ctx, tx, audit.Entry{
+			Actor: caller, Right: model.CheckPaper, Verb: "decide_grant", ObjectType: "grant", ObjectID: g.ID,
+			AreaCode: g.AreaCode, Reason: g.Reason,
+		})
 		if err != nil {
 			return PaperGrantView{}, err
 		}
@@ -224,7 +225,7 @@ func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGrantView, er
 	if out.OffRoll, err = s.explainOffRoll(db, &row); err != nil {
 		return out, err
 	}
-	pictures, err := files.List(db, grantPapers(row.ID))
+	pictures, err := files.List(db, PapersOfGrant(row.ID))
 	for _, f := range pictures {
 		out.Pictures = append(out.Pictures, f.ID)
 	}
@@ -238,14 +239,4 @@ func (s *Service) HasPaperGrant(ctx context.Context, caller model.Caller, id str
 		err = fault.ErrNotFound
 	}
 	return err
-}
-
-// PapersOfGrant returns the reference under which the pictures of a power of attorney are attached.
-func (s *Service) PapersOfGrant(id string) model.About { return grantPapers(id) }
-
-func grantEntry(caller model.Caller, g *model.Grant) audit.Entry {
-	return audit.Entry{
-		Actor: caller, Right: model.CheckPaper, Verb: "decide_grant", ObjectType: "grant", ObjectID: g.ID,
-		AreaCode: g.AreaCode, Reason: g.Reason,
-	}
 }

@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/support/access"
 	"gongdi/service/support/audit"
+	"gongdi/service/voting/roll"
 )
 
 // RequireVoterAccess returns fault.ErrNotFound if the voter is not on the motion's voter roll, or if the caller is a
@@ -21,12 +22,11 @@ func (s *Service) RequireVoterAccess(ctx context.Context, caller model.Caller, m
 	if err != nil {
 		return err
 	}
-	var found []string
-	if err := s.DB.Read(ctx).Raw("SELECT building FROM roll_voters WHERE motion_id = ? AND id = ?", m.ID,
-		voterID).Scan(&found).Error; err != nil {
-		return fmt.Errorf("find a voter in motion %s: %w", m.ID, err)
+	voter, err := roll.FindVoter(s.DB.Read(ctx), m.ID, voterID)
+	if err != nil {
+		return err
 	}
-	if len(found) == 0 || caller.Role == model.RoleGrid && !slices.Contains(buildings, found[0]) {
+	if caller.Role == model.RoleGrid && !slices.Contains(buildings, voter.Building) {
 		return fault.ErrNotFound
 	}
 	return nil
@@ -73,16 +73,8 @@ func (s *Service) ListGridMembers(ctx context.Context, caller model.Caller) ([]G
 // FindGridMember returns the account of a grid worker (网格员) in the caller's area, or fault.ErrNotFound for any other
 // account.
 func (s *Service) FindGridMember(ctx context.Context, caller model.Caller, staffID string) (*model.Staff, error) {
-	var rows []model.Staff
-	err := s.DB.Read(ctx).Raw("SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code BETWEEN ?", staffID,
-		access.Area(caller.AreaCode)).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("find a member of the grid: %w", err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return store.One[model.Staff](s.DB.Read(ctx), "a member of the grid",
+		"SELECT * FROM staff WHERE id = ? AND role = 'grid' AND area_code BETWEEN ?", staffID, access.Area(caller.AreaCode))
 }
 
 // AssignBuildings replaces the set of buildings assigned to a grid worker (网格员).

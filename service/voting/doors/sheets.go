@@ -311,16 +311,16 @@ func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed stri
 		return nil, nil, fault.ErrNotFound
 	}
 	db := s.DB.Read(ctx)
-	var sheets []model.Sheet
-	if err := db.Raw("SELECT * FROM sheets WHERE code = ?", string(code)).Scan(&sheets).Error; err != nil {
-		return nil, nil, fmt.Errorf("find a sheet: %w", err)
+	sheet, err := store.One[model.Sheet](db, "a sheet", "SELECT * FROM sheets WHERE code = ?", string(code))
+	if err != nil {
+		return nil, nil, err
 	}
-	if len(sheets) == 0 || !caller.Covers(sheets[0].AreaCode) {
+	if !caller.Covers(sheet.AreaCode) {
 		return nil, nil, fault.ErrNotFound
 	}
 	var rows []model.SheetBallot
-	if err := db.Raw(linesOfSheet, sheets[0].ID).Scan(&rows).Error; err != nil {
-		return nil, nil, fmt.Errorf("read sheet %s: %w", sheets[0].ID, err)
+	if err := db.Raw(linesOfSheet, sheet.ID).Scan(&rows).Error; err != nil {
+		return nil, nil, fmt.Errorf("read sheet %s: %w", sheet.ID, err)
 	}
 	lines := make([]SheetLine, 0, len(rows))
 	for _, r := range rows {
@@ -331,7 +331,7 @@ func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed stri
 		var struck int
 		if err := db.Raw("SELECT COUNT(*) FROM struck_voters WHERE motion_id = ? AND id = ?", r.MotionID,
 			r.VoterID).Scan(&struck).Error; err != nil {
-			return nil, nil, fmt.Errorf("read sheet %s: %w", sheets[0].ID, err)
+			return nil, nil, fmt.Errorf("read sheet %s: %w", sheet.ID, err)
 		}
 		if struck > 0 {
 			return nil, nil, ErrSheetOutdated
@@ -339,17 +339,13 @@ func (s *Service) FindSheet(ctx context.Context, caller model.Caller, typed stri
 		if err := s.RequireVoterAccess(ctx, caller, m, r.VoterID); err != nil {
 			return nil, nil, err
 		}
-		voter, err := roll.FindVoter(db, r.MotionID, r.VoterID)
+		line, err := s.FindLine(ctx, m, r.VoterID)
 		if err != nil {
 			return nil, nil, err
 		}
-		homes, err := roll.HomesOf(db, r.MotionID, r.VoterID)
-		if err != nil {
-			return nil, nil, err
-		}
-		lines = append(lines, SheetLine{Motion: m, Voter: *voter, Homes: homes})
+		lines = append(lines, line)
 	}
-	return &sheets[0], lines, nil
+	return sheet, lines, nil
 }
 
 // questionsOnPaper returns the questionnaire printed below a motion's choices, or nil if there is none.

@@ -180,7 +180,7 @@ func (s *Service) Report(ctx context.Context, caller model.Caller, motionID, pro
 			ID: store.NewID(), MotionID: motionID, PropertyID: propertyID, ResidentID: caller.ID,
 			Words: s.Vault.Encrypt(reportWords, strings.TrimSpace(words)), Status: model.ReportOpen, At: s.Now(),
 		}
-		if err := files.Attach(tx, caller, reportFiles(r.ID), pictures, "body.file_ids"); err != nil {
+		if err := files.Attach(tx, caller, PictureOf(r.ID), pictures, "body.file_ids"); err != nil {
 			return nil, err
 		}
 		if err := tx.Create(r).Error; err != nil {
@@ -204,7 +204,8 @@ func ownHomeIn(tx *gorm.DB, caller model.Caller, m *model.Motion, propertyID str
 	return nil
 }
 
-func reportFiles(id string) model.About { return model.About{Type: "roll_report", ID: id} }
+// PictureOf returns the key under which the pictures of an owner's report of an error on a voter roll are attached.
+func PictureOf(id string) model.About { return model.About{Type: "roll_report", ID: id} }
 
 // ReportView is an owner's report of an error on a voter roll, with the decrypted text and pictures shown to staff.
 type ReportView struct {
@@ -261,7 +262,7 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView,
 		if err != nil {
 			return nil, fmt.Errorf("read report %s: %w", r.ID, err)
 		}
-		pictures, err := files.List(db, reportFiles(r.ID))
+		pictures, err := files.List(db, PictureOf(r.ID))
 		if err != nil {
 			return nil, err
 		}
@@ -285,9 +286,6 @@ func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
 	}
 	return nil
 }
-
-// PictureOf returns the key under which the pictures of an owner's report of an error on a voter roll are attached.
-func (s *Service) PictureOf(reportID string) model.About { return reportFiles(reportID) }
 
 const answerReport = `UPDATE roll_reports SET status = ?, answer = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND status = 'open'`

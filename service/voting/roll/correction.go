@@ -68,7 +68,7 @@ func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Calle
 		LinesBefore: "[]", LinesAfter: "[]", ProposedBy: caller.ID, ProposedAt: s.Now(),
 	}
 	out.Files = append([]string{}, papers...)
-	if err := files.Attach(tx, caller, correctionPapers(out.ID), papers, "body.file_ids"); err != nil {
+	if err := files.Attach(tx, caller, PapersOfCorrection(out.ID), papers, "body.file_ids"); err != nil {
 		return out, err
 	}
 	if err := tx.Create(&out.RollCorrection).Error; err != nil {
@@ -77,14 +77,22 @@ func (s *Service) ProposeIn(ctx context.Context, tx *gorm.DB, caller model.Calle
 	return out, s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "propose_correction", reason)
 }
 
-func correctionPapers(id string) model.About { return model.About{Type: "roll_correction", ID: id} }
+// PapersOfCorrection returns the key under which the supporting documents of a voter roll correction (名册更正) are
+// attached.
+func PapersOfCorrection(id string) model.About { return model.About{Type: "roll_correction", ID: id} }
 
 // ApplyCorrection applies a voter roll correction that another staff member proposed. The roll's digest is recomputed,
 // and the changed lines before and after are stored as evidence.
 func (s *Service) ApplyCorrection(ctx context.Context, caller model.Caller, motionID, id string) error {
 	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) error {
-		c, err := s.openCorrection(tx, caller, m, id)
+		c, err := readProposal(tx, m.ID, id)
 		if err != nil {
+			return err
+		}
+		if err := identity.CheckDifferentPerson(caller, c.ProposedBy, ErrOwnCorrection); err != nil {
+			return err
+		}
+		if err := motion.CheckRunning(m, s.Now()); err != nil {
 			return err
 		}
 		return s.applyCorrection(ctx, tx, caller, m, c)
@@ -135,12 +143,9 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 // RefuseCorrection rejects a proposed voter roll correction. The proposer may also use it to withdraw the proposal.
 func (s *Service) RefuseCorrection(ctx context.Context, caller model.Caller, motionID, id, answer string) error {
 	_, err := s.ChangeMotion(ctx, motionID, func(tx *gorm.DB, m *model.Motion) error {
-		c, err := readCorrection(tx, m.ID, id)
+		c, err := readProposal(tx, m.ID, id)
 		if err != nil {
 			return err
-		}
-		if c.Status != model.CorrectionProposed {
-			return ErrCorrectionDecided
 		}
 		now := s.Now()
 		c.Status, c.DecidedBy, c.DecidedAt, c.Answer = model.CorrectionRefused, caller.ID, &now, answer
@@ -152,19 +157,13 @@ func (s *Service) RefuseCorrection(ctx context.Context, caller model.Caller, mot
 	return err
 }
 
-func (s *Service) openCorrection(tx *gorm.DB, caller model.Caller, m *model.Motion,
-	id string) (*model.RollCorrection, error) {
-	c, err := readCorrection(tx, m.ID, id)
-	if err != nil {
-		return nil, err
-	}
-	if c.Status != model.CorrectionProposed {
+// readProposal returns a correction that is not yet decided, or ErrCorrectionDecided.
+func readProposal(tx *gorm.DB, motionID, id string) (*model.RollCorrection, error) {
+	c, err := readCorrection(tx, motionID, id)
+	if err == nil && c.Status != model.CorrectionProposed {
 		return nil, ErrCorrectionDecided
 	}
-	if err := identity.CheckDifferentPerson(caller, c.ProposedBy, ErrOwnCorrection); err != nil {
-		return nil, err
-	}
-	return c, motion.CheckRunning(m, s.Now())
+	return c, err
 }
 
 func saveCorrection(tx *gorm.DB, c *model.RollCorrection) error {
@@ -175,15 +174,8 @@ func saveCorrection(tx *gorm.DB, c *model.RollCorrection) error {
 }
 
 func readCorrection(tx *gorm.DB, motionID, id string) (*model.RollCorrection, error) {
-	var rows []model.RollCorrection
-	if err := tx.Raw("SELECT * FROM roll_corrections WHERE id = ? AND motion_id = ?", id,
-		motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read correction %s: %w", id, err)
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return store.One[model.RollCorrection](tx, "correction "+id,
+		"SELECT * FROM roll_corrections WHERE id = ? AND motion_id = ?", id, motionID)
 }
 
 // HasCorrection returns fault.ErrNotFound unless the voter roll correction belongs to the motion.
@@ -191,10 +183,6 @@ func (s *Service) HasCorrection(ctx context.Context, motionID, id string) error 
 	_, err := readCorrection(s.DB.Read(ctx), motionID, id)
 	return err
 }
-
-// PapersOfCorrection returns the key under which the supporting documents of a voter roll correction (名册更正) are
-// attached.
-func (s *Service) PapersOfCorrection(id string) model.About { return correctionPapers(id) }
 
 const correctionsOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? ORDER BY proposed_at, id"
 
@@ -207,7 +195,7 @@ func (s *Service) CorrectionsOf(ctx context.Context, motionID string) ([]Correct
 	}
 	out := make([]CorrectionView, 0, len(rows))
 	for _, row := range rows {
-		papers, err := files.List(db, correctionPapers(row.ID))
+		papers, err := files.List(db, PapersOfCorrection(row.ID))
 		if err != nil {
 			return nil, err
 		}
