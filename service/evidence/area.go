@@ -27,7 +27,8 @@ type Count struct {
 	Area  Area  `json:"area_m2"`
 }
 
-func countOf(c vote.Count) Count { return Count{Heads: c.Heads, Area: Area(c.Area)} }
+// CountOf converts a count to its form in signed records.
+func CountOf(c vote.Count) Count { return Count{Heads: c.Heads, Area: Area(c.Area)} }
 
 // VoteCount converts the count to a vote.Count.
 func (c Count) VoteCount() vote.Count {

@@ -3,6 +3,7 @@ package evidence
 import (
 	"bytes"
 	"errors"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -44,7 +45,7 @@ func TestTheSameContentsMakeTheSameBytes(t *testing.T) {
 	}
 	var a, b bytes.Buffer
 	for _, w := range []*bytes.Buffer{&a, &b} {
-		if err := Write(w, Contents{Seal: seal, Text: sampleText, Roll: each(s.roll), Ballots: each(s.lines)}); err != nil {
+		if err := Write(w, Contents{Seal: seal, Text: sampleText, Roll: s.roll, Ballots: s.lines}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -68,13 +69,14 @@ func TestLinesOutOfOrderAreNotWritten(t *testing.T) {
 		t.Fatal(err)
 	}
 	slices.Reverse(s.roll)
-	if err := Write(&bytes.Buffer{}, Contents{Seal: seal, Roll: each(s.roll), Ballots: each(s.lines)}); !errors.Is(err,
+	if err := Write(&bytes.Buffer{}, Contents{Seal: seal, Roll: s.roll, Ballots: s.lines}); !errors.Is(err,
 		ErrOrder) {
 		t.Errorf("got %v", err)
 	}
 	torn := errors.New("torn")
-	failing := func(yield func(RollLine, error) bool) { yield(RollLine{}, torn) }
-	if err := Write(&bytes.Buffer{}, Contents{Seal: seal, Roll: failing, Ballots: each(s.lines)}); !errors.Is(err, torn) {
+	reader, failing := io.Pipe()
+	_ = reader.CloseWithError(torn)
+	if err := Write(failing, Contents{Seal: seal, Ballots: s.lines}); !errors.Is(err, torn) {
 		t.Errorf("got %v", err)
 	}
 }
@@ -355,7 +357,7 @@ func TestARecountAddsUp(t *testing.T) {
 		if got.Choices != want || got.Disputable.Heads != disputable || got.Items[0].Heads != ticked {
 			r.Fatalf("got %+v, want %+v", got, want)
 		}
-		if p := got.Totals().Participating(); countOf(p) != got.Participating || got.Roll.Heads != int64(len(s.roll)) {
+		if p := got.Totals().Participating(); CountOf(p) != got.Participating || got.Roll.Heads != int64(len(s.roll)) {
 			r.Fatalf("participating %+v", got.Participating)
 		}
 		var byChannel Choices

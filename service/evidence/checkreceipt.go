@@ -1,6 +1,9 @@
 package evidence
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Presence says whether the ballot version named by a receipt is in a bundle, unchanged.
 type Presence string
@@ -29,12 +32,8 @@ type ReceiptReport struct {
 // CheckReceipt looks up a receipt's ballot version in the bundle and verifies the receipt's signature, using the
 // trusted key or else the bundle's own. It does not check the rest of the bundle; Verify does.
 func (b *Bundle) CheckReceipt(r Receipt, trusted *PublicKey) ReceiptReport {
-	key := trusted
-	if key == nil {
-		key = b.key
-	}
 	report := ReceiptReport{Signed: ErrReceiptForeign}
-	if key != nil {
+	if key := cmp.Or(trusted, b.key); key != nil {
 		report.Signed = r.Verify(key)
 	}
 	b.lookUp(r, &report)

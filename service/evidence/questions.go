@@ -201,7 +201,7 @@ func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult 
 	seating := rule.Elect(q.Terms(), t.Totals(), options)
 	r.Result, r.OpenSeats = resultOf(seating.Result), seating.OpenSeats
 	for _, p := range seating.Places {
-		r.Options = append(r.Options, OptionTally{Code: p.Code, Count: countOf(p.Count), Rank: p.Rank, Standing: p.Standing})
+		r.Options = append(r.Options, OptionTally{Code: p.Code, Count: CountOf(p.Count), Rank: p.Rank, Standing: p.Standing})
 	}
 	return r
 }

@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"fmt"
 	"io"
-	"iter"
 	mathrand "math/rand/v2"
 	"slices"
 	"testing"
@@ -125,21 +124,11 @@ func (s *sample) bundleOf(t testing.TB, sealed Sealed) []byte {
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	if err := Write(&b, Contents{Seal: seal, Text: sampleText, Roll: each(s.roll), Corrections: s.corrections,
-		Ballots: each(s.lines)}); err != nil {
+	if err := Write(&b, Contents{Seal: seal, Text: sampleText, Roll: s.roll, Corrections: s.corrections,
+		Ballots: s.lines}); err != nil {
 		t.Fatal(err)
 	}
 	return b.Bytes()
-}
-
-func each[T any](list []T) iter.Seq2[T, error] {
-	return func(yield func(T, error) bool) {
-		for _, v := range list {
-			if !yield(v, nil) {
-				return
-			}
-		}
-	}
 }
 
 func verify(t testing.TB, bundle []byte, trusted *PublicKey) Report {

@@ -84,10 +84,7 @@ func (c *check) checkSignature(trusted *PublicKey) {
 	if c.key != nil && trusted != nil && c.key.Fingerprint() != trusted.Fingerprint() {
 		c.found.addFinding("key_not_trusted", keyFile, "证据包中的公钥不是指定的公钥")
 	}
-	key := trusted
-	if key == nil {
-		key = c.key
-	}
+	key := cmp.Or(trusted, c.key)
 	if key == nil || !key.Signed(c.resultText, c.manifest.Signature) {
 		c.found.addFinding("signature_invalid", resultFile, "封存结果的签名不成立：内容被改动过，或者不是这把密钥签的")
 	}

@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"hash"
 	"io"
-	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -70,9 +69,9 @@ type manifestFact struct {
 type Contents struct {
 	Seal        Seal
 	Text        string // the motion's text
-	Roll        iter.Seq2[RollLine, error]
+	Roll        []RollLine
 	Corrections []Correction // in the order in which they were applied
-	Ballots     iter.Seq2[BallotLine, error]
+	Ballots     []BallotLine
 
 	QuestionTexts map[string]string // an assembly's question texts, by question ID
 	Lots          []Lot
@@ -88,6 +87,10 @@ func Write(w io.Writer, c Contents) error {
 	if err != nil {
 		return err
 	}
+	byWrittenTime := func(a, b BallotLine) int { return byTime(a.inCanonicalForm(), b.inCanonicalForm()) }
+	if !slices.IsSortedFunc(c.Roll, byRef) || !slices.IsSortedFunc(c.Ballots, byWrittenTime) {
+		return ErrOrder
+	}
 	b := &bundleWriter{zip: zip.NewWriter(w), at: sealed.Motion.SealedAt}
 	b.writeText(resultFile, c.Seal.Text)
 	b.writeText(motionFile, c.Text)
@@ -95,15 +98,13 @@ func Write(w io.Writer, c Contents) error {
 		b.writeValue(questionsFile, c.QuestionTexts)
 	}
 	if len(c.Lots) > 0 {
-		b.writeFile(lotsFile, func(w io.Writer) error { return writeAll(w, c.Lots, Lot.inCanonicalForm) })
+		writeLines(b, lotsFile, c.Lots, Lot.inCanonicalForm)
 	}
-	b.writeFile(rollFile, func(w io.Writer) error { return writeLines(w, c.Roll, byRef) })
+	writeLines(b, rollFile, c.Roll, RollLine.inCanonicalForm)
 	if sealed.Corrected != nil {
-		b.writeFile(correctionsFile, func(w io.Writer) error {
-			return writeAll(w, c.Corrections, Correction.inCanonicalForm)
-		})
+		writeLines(b, correctionsFile, c.Corrections, Correction.inCanonicalForm)
 	}
-	b.writeFile(ballotsFile, func(w io.Writer) error { return writeLines(w, normalizedLines(c.Ballots), byTime) })
+	writeLines(b, ballotsFile, c.Ballots, BallotLine.inCanonicalForm)
 	b.writeText(keyFile, c.Seal.PublicKey)
 	b.writeText(explanationFile, explainBundle(sealed))
 	b.writeManifest(sealed.Motion.ID, c.Seal.Signature)
@@ -198,49 +199,20 @@ func (b *bundleWriter) writeValue(name string, value any) {
 	})
 }
 
-func normalizedLines(lines iter.Seq2[BallotLine, error]) iter.Seq2[BallotLine, error] {
-	return func(yield func(BallotLine, error) bool) {
-		for l, err := range lines {
-			if !yield(l.inCanonicalForm(), err) {
-				return
+// writeLines writes a file with one line for each value, in its canonical form.
+func writeLines[T any](b *bundleWriter, name string, values []T, normal func(T) T) {
+	b.writeFile(name, func(w io.Writer) error {
+		for _, value := range values {
+			text, err := lineOf(normal(value))
+			if err != nil {
+				return err
+			}
+			if _, err := w.Write(text); err != nil {
+				return err
 			}
 		}
-	}
-}
-
-func writeAll[T any](w io.Writer, values []T, normal func(T) T) error {
-	for _, value := range values {
-		text, err := lineOf(normal(value))
-		if err != nil {
-			return err
-		}
-		if _, err := w.Write(text); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func writeLines[T any](w io.Writer, lines iter.Seq2[T, error], compare func(a, b T) int) error {
-	var before T
-	first := true
-	for line, err := range lines {
-		if err != nil {
-			return err
-		}
-		if !first && compare(before, line) > 0 {
-			return ErrOrder
-		}
-		text, err := lineOf(line)
-		if err != nil {
-			return err
-		}
-		if _, err := w.Write(text); err != nil {
-			return err
-		}
-		before, first = line, false
-	}
-	return nil
+		return nil
+	})
 }
 
 // lineOf returns the canonical encoding of one line: compact JSON and a line feed.

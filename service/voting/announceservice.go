@@ -9,7 +9,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/evidence"
@@ -27,7 +26,7 @@ func (s *Service) readServiceCounts(db *gorm.DB, m *model.Motion) (*document.Del
 	if r == nil || err != nil {
 		return nil, err
 	}
-	count := func(c evidence.Count) vote.Count { return vote.Count{Heads: c.Heads, Area: quantity.Area(c.Area)} }
+	count := evidence.Count.VoteCount
 	sum := doors.ServiceSummary{Served: count(r.Served), Announced: count(r.Announced), Unserved: count(r.Unserved),
 		RecordedLate: r.RecordedLate, Ways: map[vote.ServiceWay]vote.Count{}}
 	for _, w := range r.Ways {

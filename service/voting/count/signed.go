@@ -64,7 +64,7 @@ func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidenc
 	silent, err := countSilent(tx, m)
 	if silent != nil {
 		a.Silence = &evidence.Silence{Silence: *m.Silence,
-			Silent: evidence.Count{Heads: silent.Heads, Area: evidence.Area(silent.Area)}}
+			Silent: evidence.CountOf(*silent)}
 	}
 	return a, err
 }

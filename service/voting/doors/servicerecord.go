@@ -27,7 +27,7 @@ func (s *Service) SealService(tx *gorm.DB, m *model.Motion, result string) error
 	if err != nil {
 		return fmt.Errorf("write the service of motion %s: %w", m.ID, err)
 	}
-	count := func(c vote.Count) evidence.Count { return evidence.Count{Heads: c.Heads, Area: evidence.Area(c.Area)} }
+	count := evidence.CountOf
 	sum := summarizeService(voters)
 	record := evidence.ServiceRecord{MotionID: m.ID, SealedAt: *m.SealedAt, Served: count(sum.Served),
 		Announced: count(sum.Announced), Unserved: count(sum.Unserved), RecordedLate: sum.RecordedLate}
