@@ -57,9 +57,7 @@ func (h *handlers) shownGrant(caller model.Caller, g authority.GrantDetails) gra
 	if running && !h.Voting.Now().Before(g.UntilAt) {
 		body.Status = "expired"
 	}
-	for _, p := range g.Homes {
-		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
+	body.Properties = newPropertyBodies(g.Homes)
 	return body
 }
 
@@ -71,9 +69,7 @@ func (h *handlers) createGrant(ctx context.Context, in *struct {
 		Until      time.Time `json:"until"`
 	}
 }) (*api.Body[grantBody], error) {
-	g, err := h.Voting.Authority.CreateGrant(ctx, api.Caller(ctx), authority.GrantRequest{
-		VoterID: in.Body.VoterID, MotionID: in.Body.MotionID, AgentPhone: in.Body.AgentPhone, Until: in.Body.Until,
-	})
+	g, err := h.Voting.Authority.CreateGrant(ctx, api.Caller(ctx), authority.GrantRequest(in.Body))
 	if err != nil {
 		return nil, err
 	}
@@ -123,9 +119,7 @@ func (h *handlers) showInvitation(ctx context.Context, in *TokenPath) (*api.Body
 		Status: g.Status, Estate: g.Estate, Principal: g.Principal,
 		MotionID: g.MotionID, Until: g.UntilAt,
 	}
-	for _, p := range g.Homes {
-		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
+	body.Properties = newPropertyBodies(g.Homes)
 	if g.Motion != nil {
 		shown := g.Motion.Masked()
 		body.Title, body.Question, body.ClosesAt = shown.Title, shown.Question, &shown.ClosesAt

@@ -122,6 +122,13 @@ type propertyBody struct {
 	Label string `json:"label"`
 }
 
+func newPropertyBodies(homes []model.RollProperty) (bodies []propertyBody) {
+	for _, p := range homes {
+		bodies = append(bodies, propertyBody{ID: p.PropertyID, Label: p.Label})
+	}
+	return bodies
+}
+
 type castBody struct {
 	VoterID string           `json:"voter_id"`
 	Choice  vote.Choice      `json:"choice" enum:"agree,oppose,abstain"`
@@ -366,9 +373,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 	body := ballotBody{VoterID: v.Voter.ID, As: v.Relation,
 		Answered: v.IsOutranked, Area: v.Voter.Area,
 		Conflict: v.Voter.OpenConflict > 0, Disputed: v.Voter.InvalidReason == model.InvalidDisputed}
-	for _, p := range v.Properties {
-		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
+	body.Properties = newPropertyBodies(v.Properties)
 	if d := v.Dispute; d != nil {
 		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt}
 	}

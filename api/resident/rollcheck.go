@@ -59,9 +59,7 @@ func (h *handlers) listChecks(ctx context.Context, _ *struct{}) (*api.Body[api.L
 			Incomplete:   e.Home.Incomplete,
 			OwnersMasked: e.OwnersMasked, VoterArea: e.VoterArea,
 		}
-		for _, p := range e.With {
-			body.With = append(body.With, propertyBody{ID: p.PropertyID, Label: p.Label})
-		}
+		body.With = newPropertyBodies(e.With)
 		for _, r := range e.Reports {
 			body.Reports = append(body.Reports, reportOf(&r))
 		}

@@ -84,7 +84,7 @@ func (r *records) checkTerm(b *model.ResidentBody) error {
 
 // Amendment completes or corrects the record of a residents' body. Empty fields leave the record unchanged.
 type Amendment struct {
-	TermEndsOn, RecordedOn quantity.Date
+	RecordedOn, TermEndsOn quantity.Date
 	People                 []NewMember // members to add
 	Papers                 []string    // IDs of files to attach
 	Reason                 string

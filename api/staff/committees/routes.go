@@ -132,14 +132,12 @@ func (h *handlers) amendBody(ctx context.Context, e *model.Estate, in *struct {
 		RecordedOn quantity.Date          `json:"recorded_on,omitempty" format:"date" doc:"the day of the body's official filing (备案)"`
 		TermEndsOn quantity.Date          `json:"term_ends_on,omitempty" format:"date"`
 		People     []committees.NewMember `json:"people,omitempty" maxItems:"100" doc:"the members to add"`
-		Files      []string               `json:"file_ids,omitempty" maxItems:"20" doc:"the ids of the files to add"`
+		Papers     []string               `json:"file_ids,omitempty" maxItems:"20" doc:"the ids of the files to add"`
 		Reason     string                 `json:"reason,omitempty" maxLength:"500" doc:"the reason for the change; required to correct a term_ends_on that is already set"`
 	}
 }) (*page, error) {
-	b := in.Body
-	return h.answerWithPage(ctx, e, h.Committees.AmendBody(ctx, api.Caller(ctx), e, in.BodyID, committees.Amendment{
-		TermEndsOn: b.TermEndsOn, RecordedOn: b.RecordedOn, People: b.People, Papers: b.Files, Reason: b.Reason,
-	}))
+	amendment := committees.Amendment(in.Body)
+	return h.answerWithPage(ctx, e, h.Committees.AmendBody(ctx, api.Caller(ctx), e, in.BodyID, amendment))
 }
 
 func (h *handlers) changeMember(ctx context.Context, e *model.Estate, in *struct {

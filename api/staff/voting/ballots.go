@@ -50,6 +50,13 @@ type propertyBody struct {
 	Label string `json:"label"`
 }
 
+func newPropertyBodies(homes []model.RollProperty) (bodies []propertyBody) {
+	for _, p := range homes {
+		bodies = append(bodies, propertyBody{ID: p.PropertyID, Label: p.Label})
+	}
+	return bodies
+}
+
 func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
 	MotionPath
 	api.Page
@@ -69,15 +76,12 @@ func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
 }
 
 func newVoterBody(d doors.Door) voterBody {
-	body := voterBody{
+	return voterBody{
 		VoterID: d.ID, OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
 		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Participation: d.Participation,
 		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0, Match: d.Match, OwnConflict: d.IsOwnConflict,
+		Properties: newPropertyBodies(d.Properties),
 	}
-	for _, p := range d.Properties {
-		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
-	return body
 }
 
 type paperBody struct {
@@ -210,18 +214,10 @@ func answerWithStanding(voterID string) func(vote.Standing, error) (*api.Body[st
 }
 
 func (b *paperBody) toPaper(motionID, voterID string) ballot.Paper {
-	p := ballot.Paper{
+	return ballot.Paper{
 		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice,
 		Items: b.Items, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Relation: b.Relation, Reason: b.Reason,
-		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.ToForm(),
+		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.ToForm(), Proxy: (*ballot.Proxy)(b.Proxy),
 	}
-	if b.Proxy != nil {
-		p.Proxy = b.Proxy.toProxy()
-	}
-	return p
-}
-
-func (b *proxyBody) toProxy() *ballot.Proxy {
-	return &ballot.Proxy{Agent: b.Agent, Matter: b.Matter, Scope: b.Scope, Until: b.Until}
 }

@@ -41,15 +41,15 @@ func (h *handlers) onCorrection(r api.Route) api.RouteOn[*model.Motion] {
 }
 
 type homeChangeBody struct {
-	PropertyID   string         `json:"property_id"`
-	Label        string         `json:"label"`
-	Kinds        []string       `json:"kinds" enum:"@roll_change"`
-	AreaBefore   *quantity.Area `json:"area_before_m2" nullable:"true"`
-	AreaAfter    *quantity.Area `json:"area_after_m2" nullable:"true"`
-	OwnersBefore string         `json:"owners_before_masked"`
-	OwnersAfter  string         `json:"owners_after_masked"`
-	CountedWith  []string       `json:"counted_with" doc:"the other homes that belong to the same voter before the correction"`
-	CountsWith   []string       `json:"counts_with" doc:"the other homes that belong to the same voter after the correction"`
+	PropertyID   string             `json:"property_id"`
+	Label        string             `json:"label"`
+	Kinds        []model.ChangeKind `json:"kinds" enum:"@roll_change"`
+	AreaBefore   *quantity.Area     `json:"area_before_m2" nullable:"true"`
+	AreaAfter    *quantity.Area     `json:"area_after_m2" nullable:"true"`
+	OwnersBefore string             `json:"owners_before_masked"`
+	OwnersAfter  string             `json:"owners_after_masked"`
+	CountedWith  []string           `json:"counted_with" doc:"the other homes that belong to the same voter before the correction"`
+	CountsWith   []string           `json:"counts_with" doc:"the other homes that belong to the same voter after the correction"`
 }
 
 type rollCorrectionBody struct {
@@ -75,15 +75,11 @@ func correctionOf(caller model.Caller, c roll.CorrectionView) rollCorrectionBody
 		ProposedAt: c.ProposedAt, DecidedAt: c.DecidedAt, Own: c.ProposedBy == caller.ID,
 	}
 	for _, change := range c.Changes {
-		home := homeChangeBody{
+		body.Changes = append(body.Changes, homeChangeBody{
 			PropertyID: change.PropertyID, Label: change.Label, AreaBefore: change.AreaBefore, AreaAfter: change.AreaAfter,
 			OwnersBefore: change.OwnersBefore, OwnersAfter: change.OwnersAfter,
-			CountedWith: change.CountedWith, CountsWith: change.CountsWith,
-		}
-		for _, kind := range change.Kinds {
-			home.Kinds = append(home.Kinds, string(kind))
-		}
-		body.Changes = append(body.Changes, home)
+			CountedWith: change.CountedWith, CountsWith: change.CountsWith, Kinds: change.Kinds,
+		})
 	}
 	return body
 }

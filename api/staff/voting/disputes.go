@@ -46,14 +46,11 @@ func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[
 		return nil, err
 	}
 	return api.Answer(api.AllOf(rows, func(d ballot.DisputeView) disputeBody {
-		body := disputeBody{
+		return disputeBody{
 			ID: d.ID, VoterID: d.VoterID, Reason: d.Reason, Status: d.Status,
 			SettledBy: d.SettledBy, OpenedAt: d.OpenedAt, EndedAt: d.EndedAt,
+			Properties: newPropertyBodies(d.Properties),
 		}
-		for _, p := range d.Properties {
-			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-		}
-		return body
 	})), nil
 }
 

@@ -59,8 +59,7 @@ func (h *handlers) recordVisit(ctx context.Context, m *model.Motion, in *struct 
 		At     *time.Time        `json:"at,omitempty" doc:"when the visit was made, for a visit that is reported later; defaults to now"`
 	}
 }) (*api.Body[visitedBody], error) {
-	note := doors.VisitNote{Result: in.Body.Result, Note: in.Body.Note, At: in.Body.At}
-	v, err := h.Voting.Doors.RecordVisit(ctx, api.Caller(ctx), m, in.VoterID, note)
+	v, err := h.Voting.Doors.RecordVisit(ctx, api.Caller(ctx), m, in.VoterID, doors.VisitNote(in.Body))
 	if err != nil {
 		return nil, err
 	}

@@ -48,15 +48,12 @@ type grantBody struct {
 }
 
 func grantOf(g authority.PaperGrantView) grantBody {
-	body := grantBody{
+	return grantBody{
 		ID: g.ID, Status: g.Status, Principal: g.Principal, Agent: g.Agent,
 		MotionID: g.MotionID,
 		Scope:    g.Scope, Until: g.UntilAt, Files: g.Pictures, Reason: g.Reason, NotOnRoll: g.OffRoll,
+		Properties: newPropertyBodies(g.Homes),
 	}
-	for _, p := range g.Homes {
-		body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
-	return body
 }
 
 func (h *handlers) enterGrant(ctx context.Context, in *struct {
@@ -68,16 +65,10 @@ func (h *handlers) enterGrant(ctx context.Context, in *struct {
 		AgentPhone string    `json:"agent_phone" minLength:"1" maxLength:"20"`
 		Scope      string    `json:"scope" minLength:"1" maxLength:"200"`
 		Until      time.Time `json:"until"`
-		Files      []string  `json:"file_ids" minItems:"1" maxItems:"9"`
+		Pictures   []string  `json:"file_ids" minItems:"1" maxItems:"9"`
 	}
 }) (*api.Body[grantBody], error) {
-	b := in.Body
-	g, err := h.Voting.Authority.EnterGrant(ctx, api.Caller(ctx), authority.PaperGrant{
-		VoterID: b.VoterID, MotionID: b.MotionID, Principal: b.Principal, Agent: b.Agent, AgentPhone: b.AgentPhone,
-		Scope: b.Scope,
-		Until: b.Until, Pictures: b.Files,
-	})
-	return answerWithGrant(g, err)
+	return answerWithGrant(h.Voting.Authority.EnterGrant(ctx, api.Caller(ctx), authority.PaperGrant(in.Body)))
 }
 
 func (h *handlers) listGrants(ctx context.Context, in *struct {

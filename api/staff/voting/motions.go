@@ -340,7 +340,7 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 	return api.Answer(preflightBody{
 		Reach:   reachable,
 		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
-		Missing: orEmptyRemarks(found.Missing), Warnings: orEmptyRemarks(found.Warnings), Lifts: found.Lifts,
+		Missing: found.Missing, Warnings: found.Warnings, Lifts: found.Lifts,
 		Questions: found.Questions, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
 		TextClose: found.TextClose, CountUntil: m.CountUntil,
 	}), nil
@@ -357,7 +357,7 @@ func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body
 		return nil, err
 	}
 	return api.Answer(publishedBody{MotionBody: NewMotionBody(ctx, h.Voting, p.Motion),
-		Warnings: orEmptyRemarks(p.Warnings)}), nil
+		Warnings: p.Warnings}), nil
 }
 
 func (h *handlers) extendMotion(ctx context.Context, in *struct {
@@ -448,18 +448,12 @@ func NewMotionBody(ctx context.Context, s *voting.Service, m *model.Motion) Moti
 	for _, i := range m.Items {
 		body.Items = append(body.Items, itemBody(i))
 	}
-	if r := m.Silence; r != nil {
-		body.Silence = &silenceBody{Rule: r.Rule, Clause: r.Clause, Quote: r.Quote, AdoptedOn: r.AdoptedOn}
-	}
+	body.Silence = (*silenceBody)(m.Silence)
 	if m.PublishedAt != nil {
 		body.Roll = api.Some(rollBody{Heads: m.RollHeads, Area: m.RollArea, Incomplete: m.RollIncomplete,
 			Digest: m.RollDigest})
 	}
 	return body
-}
-
-func orEmptyRemarks(found []motion.Remark) []motion.Remark {
-	return append([]motion.Remark{}, found...)
 }
 
 func (h *handlers) setSilence(ctx context.Context, in *struct {
@@ -472,13 +466,9 @@ func (h *handlers) setSilence(ctx context.Context, in *struct {
 		Files     []string      `json:"file_ids" minItems:"1" maxItems:"10"`
 	}
 }) (*api.Body[MotionBody], error) {
-	m, err := h.Voting.SetSilenceRule(ctx, api.Caller(ctx), in.ID, model.Silence{
+	return h.answerWithMotion(ctx)(h.Voting.SetSilenceRule(ctx, api.Caller(ctx), in.ID, model.Silence{
 		Rule: in.Body.Rule, Clause: in.Body.Clause, Quote: in.Body.Quote, AdoptedOn: in.Body.AdoptedOn,
-	}, in.Body.Files)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
+	}, in.Body.Files))
 }
 
 // onVoter extends the route with a loader for the motion in the path, which the caller must be allowed to see. It also

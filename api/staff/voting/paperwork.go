@@ -102,9 +102,7 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 		if r.ByScrutineer {
 			body.ReadBy.Name = "监票人"
 		}
-		for _, p := range r.Homes {
-			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-		}
+		body.Properties = newPropertyBodies(r.Homes)
 		return body
 	})), nil
 }
@@ -127,10 +125,7 @@ func (h *handlers) findByNumber(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.AllOf(found, func(b ballot.NumberedBallot) numberedBody {
-		body := numberedBody{VoterID: b.VoterID, Version: b.Version, Channel: b.Channel, CastAt: b.CastAt, Current: b.Current}
-		for _, p := range b.Homes {
-			body.Properties = append(body.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-		}
-		return body
+		return numberedBody{VoterID: b.VoterID, Version: b.Version, Channel: b.Channel, CastAt: b.CastAt, Current: b.Current,
+			Properties: newPropertyBodies(b.Homes)}
 	})), nil
 }

@@ -42,11 +42,7 @@ func (h *handlers) openCheck(ctx context.Context, in *struct {
 		Until time.Time `json:"until"`
 	}
 }) (*api.Body[MotionBody], error) {
-	m, err := h.Voting.Roll.OpenCheck(ctx, api.Caller(ctx), in.ID, in.Body.Until)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(NewMotionBody(ctx, h.Voting, m)), nil
+	return h.answerWithMotion(ctx)(h.Voting.Roll.OpenCheck(ctx, api.Caller(ctx), in.ID, in.Body.Until))
 }
 
 type reportedBody struct {

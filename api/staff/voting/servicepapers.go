@@ -28,11 +28,7 @@ func (h *handlers) listRecipients(ctx context.Context, m *model.Motion, in *stru
 	MotionPath
 	VoterID string `query:"voter_id" maxLength:"64" doc:"the id of one voter to return instead of the usual list"`
 }) (*api.Body[api.List[doors.Recipient]], error) {
-	recipients, err := h.Voting.Doors.ListRecipients(ctx, m, in.VoterID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(recipients, func(r doors.Recipient) doors.Recipient { return r })), nil
+	return api.AnswerAll(h.Voting.Doors.ListRecipients(ctx, m, in.VoterID))
 }
 
 func (h *handlers) printLetters(ctx context.Context, m *model.Motion, in *struct {

@@ -160,9 +160,7 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 	for _, i := range l.Motion.Items {
 		line.Items = append(line.Items, itemBody(i))
 	}
-	for _, p := range l.Homes {
-		line.Properties = append(line.Properties, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
+	line.Properties = newPropertyBodies(l.Homes)
 	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
@@ -258,9 +256,7 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 			ReceivedAt: in.Body.ReceivedAt,
 			ReceiptID:  cmp.Or(e.ReceiptID, in.Body.ReceiptID), Reason: in.Body.Reason,
 			Relation: in.Body.Relation, RepresentationID: in.Body.RepresentationID, Form: e.ToForm(),
-		}
-		if in.Body.Proxy != nil {
-			p.Proxy = in.Body.Proxy.toProxy()
+			Proxy: (*ballot.Proxy)(in.Body.Proxy),
 		}
 		if err := addMarks(&p, e.Marked); err != nil {
 			return nil, motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.entries[%d].", i))
