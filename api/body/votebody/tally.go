@@ -90,7 +90,7 @@ type Papers struct {
 }
 
 // ProofTally is the participation of the voters who proved their identity by one method. Small groups are withheld from
-// residents, as in PartTally.
+// residents, as in GroupTally.
 type ProofTally struct {
 	Proof         model.Proof      `json:"proof,omitempty" enum:"@proof" doc:"omitted for agents who have neither a bound home nor a confirmed phone number"`
 	Withheld      bool             `json:"withheld,omitempty"`
@@ -161,13 +161,10 @@ type Shortfall struct {
 	Reachable     *bool          `json:"reachable" nullable:"true"`
 }
 
-// PartTally is the vote count of one building or stairwell. For residents, Agree, Oppose and the other choices are
-// null. If Withheld is set, the choices are null for staff too, and Participating is null for residents. This protects
-// ballot secrecy in groups of fewer than five participants (see count.Tally.Withheld).
-type PartTally struct {
-	Building      string           `json:"building"`
-	Unit          string           `json:"unit,omitempty"`
-	Roll          Count            `json:"roll"`
+// GroupTally is the vote count of one building, stairwell or channel. For residents, Agree, Oppose and the other
+// choices are null. If Withheld is set, the choices are null for staff too, and Participating is null for residents.
+// This protects ballot secrecy in groups of fewer than five participants (see count.Tally.Withheld).
+type GroupTally struct {
 	Withheld      bool             `json:"withheld,omitempty" doc:"true if fewer than five took part here, or the choices of so few could be found by subtraction; the choices are then null for staff too"`
 	Participating api.Maybe[Count] `json:"participating"`
 	Agree         api.Maybe[Count] `json:"agree"`
@@ -176,15 +173,18 @@ type PartTally struct {
 	Invalid       api.Maybe[Count] `json:"invalid"`
 }
 
-// ChannelTally is the vote count of one channel: online, paper or proxy. It hides the same counts as PartTally.
+// PartTally is the vote count of one building or stairwell.
+type PartTally struct {
+	Building string `json:"building"`
+	Unit     string `json:"unit,omitempty"`
+	Roll     Count  `json:"roll"`
+	GroupTally
+}
+
+// ChannelTally is the vote count of one channel: online, paper or proxy.
 type ChannelTally struct {
-	Channel       vote.Channel     `json:"channel" enum:"online,paper,proxy"`
-	Withheld      bool             `json:"withheld,omitempty" doc:"true if fewer than five took part here, or the choices of so few could be found by subtraction; the choices are then null for staff too"`
-	Participating api.Maybe[Count] `json:"participating"`
-	Agree         api.Maybe[Count] `json:"agree"`
-	Oppose        api.Maybe[Count] `json:"oppose"`
-	Abstain       api.Maybe[Count] `json:"abstain"`
-	Invalid       api.Maybe[Count] `json:"invalid"`
+	Channel vote.Channel `json:"channel" enum:"online,paper,proxy"`
+	GroupTally
 }
 
 // ReasonTally counts the voters, and their floor area, whose ballots are invalid for one reason.
@@ -253,15 +253,7 @@ func (out *Tally) addParts(t *count.Tally) {
 	out.ByChannel, out.ByReason, out.Items = []ChannelTally{}, []ReasonTally{}, []ItemTally{}
 	for i, isWithheld := range t.WithheldChannels() {
 		c := t.Channels[i]
-		channel := ChannelTally{
-			Channel: c.Channel, Withheld: isWithheld, Participating: countBody(c.Totals.Participating()),
-			Agree: countBody(c.Totals.Agree), Oppose: countBody(c.Totals.Oppose), Abstain: countBody(c.Totals.Abstain),
-			Invalid: countBody(c.Totals.Invalid),
-		}
-		if isWithheld {
-			channel.hideChoices()
-		}
-		out.ByChannel = append(out.ByChannel, channel)
+		out.ByChannel = append(out.ByChannel, ChannelTally{Channel: c.Channel, GroupTally: groupOf(c.Totals, isWithheld)})
 	}
 	for _, r := range t.Reasons {
 		out.ByReason = append(out.ByReason, ReasonTally{Reason: r.Reason, Count: CountOf(r.Count)})
@@ -278,20 +270,23 @@ func shortfallOf(s vote.Shortfall) Shortfall {
 	}
 }
 
-func countBody(c vote.Count) api.Maybe[Count] { return api.Some(CountOf(c)) }
+func groupOf(t vote.Totals, isWithheld bool) GroupTally {
+	g := GroupTally{Withheld: isWithheld, Participating: api.Some(CountOf(t.Participating()))}
+	if !isWithheld {
+		g.Agree = api.Some(CountOf(t.Agree))
+		g.Oppose = api.Some(CountOf(t.Oppose))
+		g.Abstain = api.Some(CountOf(t.Abstain))
+		g.Invalid = api.Some(CountOf(t.Invalid))
+	}
+	return g
+}
 
 func partsOf(parts []count.Part, withheld []bool) []PartTally {
 	out := make([]PartTally, 0, len(parts))
 	for i, p := range parts {
-		part := PartTally{
-			Building: p.Building, Unit: p.Unit, Roll: CountOf(p.Totals.Roll), Withheld: withheld[i],
-			Participating: countBody(p.Totals.Participating()), Agree: countBody(p.Totals.Agree),
-			Oppose: countBody(p.Totals.Oppose), Abstain: countBody(p.Totals.Abstain), Invalid: countBody(p.Totals.Invalid),
-		}
-		if part.Withheld {
-			part.hideChoices()
-		}
-		out = append(out, part)
+		out = append(out, PartTally{
+			Building: p.Building, Unit: p.Unit, Roll: CountOf(p.Totals.Roll), GroupTally: groupOf(p.Totals, withheld[i]),
+		})
 	}
 	return out
 }
@@ -301,16 +296,9 @@ func partsOf(parts []count.Part, withheld []bool) []PartTally {
 // identify their homes. For small groups it removes the turnout too.
 func (out *Tally) hideFromResidents(t *count.Tally) {
 	out.hideChoicesOfParts()
-	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
-		for i := range parts {
-			if parts[i].Withheld {
-				parts[i].Participating = api.Maybe[Count]{}
-			}
-		}
-	}
-	for i := range out.ByChannel {
-		if out.ByChannel[i].Withheld {
-			out.ByChannel[i].Participating = api.Maybe[Count]{}
+	for _, g := range out.listGroups() {
+		if g.Withheld {
+			g.Participating = api.Maybe[Count]{}
 		}
 	}
 	for i, hidden := range t.WithheldProofs() {
@@ -321,22 +309,22 @@ func (out *Tally) hideFromResidents(t *count.Tally) {
 }
 
 func (out *Tally) hideChoicesOfParts() {
+	for _, g := range out.listGroups() {
+		*g = GroupTally{Withheld: g.Withheld, Participating: g.Participating}
+	}
+}
+
+// listGroups returns the counts of all buildings, stairwells and channels, to be changed in place.
+func (out *Tally) listGroups() (groups []*GroupTally) {
 	for _, parts := range [][]PartTally{out.ByBuilding, out.ByUnit} {
 		for i := range parts {
-			parts[i].hideChoices()
+			groups = append(groups, &parts[i].GroupTally)
 		}
 	}
 	for i := range out.ByChannel {
-		out.ByChannel[i].hideChoices()
+		groups = append(groups, &out.ByChannel[i].GroupTally)
 	}
-}
-
-func (p *PartTally) hideChoices() {
-	*p = PartTally{Building: p.Building, Unit: p.Unit, Roll: p.Roll, Withheld: p.Withheld, Participating: p.Participating}
-}
-
-func (c *ChannelTally) hideChoices() {
-	*c = ChannelTally{Channel: c.Channel, Withheld: c.Withheld, Participating: c.Participating}
+	return groups
 }
 
 // TallyPages briefly caches the encoded JSON and ETag of each tally, so that repeated requests need not encode it

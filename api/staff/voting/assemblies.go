@@ -171,7 +171,7 @@ type assemblyPaperBody struct {
 func (h *handlers) enterAssemblyPaper(ctx context.Context, in *struct {
 	VoterPath
 	Body assemblyPaperBody
-}) (*api.Body[standingBody], error) {
+}) (*api.Body[StandingBody], error) {
 	b := in.Body
 	paper := paperBody{Channel: b.Channel, Choice: vote.Abstain, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Scans: b.Scans, Proxy: b.Proxy, Reason: b.Reason,

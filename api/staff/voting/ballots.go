@@ -109,7 +109,8 @@ type proxyBody struct {
 	Until  quantity.Date `json:"until" format:"date"`
 }
 
-type standingBody struct {
+// StandingBody is the status of a voter's paper ballot after staff have entered it or decided on it.
+type StandingBody struct {
 	VoterID  string                `json:"voter_id"`
 	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
 	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"warnings about a proxy paper just entered, or about a paper whose signer may not have been entitled to sign"`
@@ -125,35 +126,43 @@ type VoterPath struct {
 func (h *handlers) enterPaper(ctx context.Context, in *struct {
 	VoterPath
 	Body paperBody
-}) (*api.Body[standingBody], error) {
+}) (*api.Body[StandingBody], error) {
 	return h.storePaper(ctx, in.VoterPath, in.Body)
 }
 
-func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody) (*api.Body[standingBody], error) {
+func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody) (*api.Body[StandingBody], error) {
 	p := body.toPaper(in.ID, in.VoterID)
 	if err := addMarks(&p, body.Marked); err != nil {
 		return nil, err
 	}
-	answer, err := answerWithStanding(in.VoterID)(h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p))
-	if err == nil {
-		answer.Body.Warnings, err = h.warnOnEntry(ctx, p)
-	}
-	if err == nil {
-		answer.Body.PaperWaits, err = h.findWaits(ctx, p, answer.Body.Standing)
-	}
-	return answer, err
-}
-
-func (h *handlers) warnOnEntry(ctx context.Context, p ballot.Paper) ([]ballot.ProxyWarning, error) {
-	warnings, err := h.Voting.Ballots.WarningsOnEntry(ctx, p)
+	standing, err := h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p)
 	if err != nil {
 		return nil, err
 	}
+	entry, err := h.describeEntry(ctx, p, standing)
+	return api.Answer(entry), err
+}
+
+// describeEntry returns the status of a paper ballot that was just entered, with the warnings about it. If the ballot
+// is unconfirmed, it adds the reasons, such as a missing second check.
+func (h *handlers) describeEntry(ctx context.Context, p ballot.Paper, s vote.Standing) (body StandingBody, err error) {
+	body = StandingBody{VoterID: p.VoterID, Standing: s}
+	if body.Warnings, err = h.Voting.Ballots.WarningsOnEntry(ctx, p); err != nil {
+		return body, err
+	}
 	doubted, err := h.Doubts.CheckEntry(ctx, doubts.Filter{MotionID: p.MotionID, VoterID: p.VoterID}, "")
 	for _, w := range doubted {
-		warnings = append(warnings, ballot.ProxyWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
+		body.Warnings = append(body.Warnings, ballot.ProxyWarning{Code: w.Code, Message: w.Message, Homes: w.Homes})
 	}
-	return warnings, err
+	if err != nil || s != vote.Unconfirmed {
+		return body, err
+	}
+	entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), p.MotionID, p.VoterID)
+	if err != nil {
+		return body, err
+	}
+	body.PaperWaits = entered.Waits
+	return body, nil
 }
 
 // addMarks copies the selected options, or the choice on each motion of an owners' assembly (业主大会), to a paper ballot.
@@ -200,16 +209,16 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 	}), nil
 }
 
-func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[standingBody], error) {
+func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[StandingBody], error) {
 	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID))
 }
 
-func answerWithStanding(voterID string) func(vote.Standing, error) (*api.Body[standingBody], error) {
-	return func(s vote.Standing, err error) (*api.Body[standingBody], error) {
+func answerWithStanding(voterID string) func(vote.Standing, error) (*api.Body[StandingBody], error) {
+	return func(s vote.Standing, err error) (*api.Body[StandingBody], error) {
 		if err != nil {
 			return nil, err
 		}
-		return api.Answer(standingBody{VoterID: voterID, Standing: s}), nil
+		return api.Answer(StandingBody{VoterID: voterID, Standing: s}), nil
 	}
 }
 

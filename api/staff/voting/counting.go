@@ -7,7 +7,6 @@ import (
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/voting/ballot"
 )
@@ -48,17 +47,4 @@ func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {
 		return nil, err
 	}
 	return api.Answer(layout), nil
-}
-
-// findWaits returns the reasons why a paper ballot that was just entered is still unconfirmed, such as a missing second
-// check. For a ballot with any other status it returns no reasons.
-func (h *handlers) findWaits(ctx context.Context, p ballot.Paper, s vote.Standing) (ballot.PaperWaits, error) {
-	if s != vote.Unconfirmed {
-		return ballot.PaperWaits{}, nil
-	}
-	entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), p.MotionID, p.VoterID)
-	if err != nil {
-		return ballot.PaperWaits{}, err
-	}
-	return entered.Waits, nil
 }

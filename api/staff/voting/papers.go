@@ -55,7 +55,7 @@ func (h *handlers) settleConflict(ctx context.Context, in *struct {
 		Stands    ballot.ConflictChoice `json:"stands" enum:"@channel"`
 		Witnesses []string              `json:"witnesses" minItems:"2" maxItems:"4" doc:"the names of the witnesses who were present"`
 	}
-}) (*api.Body[standingBody], error) {
+}) (*api.Body[StandingBody], error) {
 	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ResolveConflictInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
 		in.Body.Stands, in.Body.Witnesses))
 }

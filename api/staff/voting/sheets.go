@@ -214,11 +214,8 @@ type enteredSheetBody struct {
 }
 
 type enteredLineBody struct {
-	MotionID string                `json:"motion_id"`
-	VoterID  string                `json:"voter_id"`
-	Standing vote.Standing         `json:"standing" enum:"counted,unconfirmed,conflict,invalid"`
-	Warnings []ballot.ProxyWarning `json:"warnings,omitempty" doc:"warnings about a proxy paper just entered, or about a paper whose signer may not have been entitled to sign"`
-	ballot.PaperWaits
+	MotionID string `json:"motion_id"`
+	StandingBody
 }
 
 func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct {
@@ -262,20 +259,17 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 			return nil, motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.entries[%d].", i))
 		}
 		entries = append(entries, p)
-		body.Entries = append(body.Entries, enteredLineBody{MotionID: e.MotionID, VoterID: voter})
 	}
 	standings, err := h.Voting.Ballots.EnterSheet(ctx, api.Caller(ctx), found.sheet, entries, in.Body.Scans)
 	if err != nil {
 		return nil, err
 	}
 	for i, s := range standings {
-		body.Entries[i].Standing = s
-		if body.Entries[i].PaperWaits, err = h.findWaits(ctx, entries[i], s); err != nil {
+		entry, err := h.describeEntry(ctx, entries[i], s)
+		if err != nil {
 			return nil, err
 		}
-		if body.Entries[i].Warnings, err = h.warnOnEntry(ctx, entries[i]); err != nil {
-			return nil, err
-		}
+		body.Entries = append(body.Entries, enteredLineBody{MotionID: entries[i].MotionID, StandingBody: entry})
 	}
 	return api.Answer(body), nil
 }
