@@ -172,12 +172,24 @@ func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
 
 // IDs returns the ids of the files attached to a record, in upload order.
 func (s *Service) IDs(ctx context.Context, about model.About) ([]string, error) {
-	of, err := List(s.DB.Read(ctx), about)
-	ids := make([]string, 0, len(of))
-	for _, f := range of {
-		ids = append(ids, f.ID)
+	return ListIDs(s.DB.Read(ctx), about)
+}
+
+// ListIDs returns the ids of the files attached to the given records, each once and each record's in upload order.
+func ListIDs(db *gorm.DB, records ...model.About) ([]string, error) {
+	ids := []string{}
+	for _, about := range records {
+		attached, err := List(db, about)
+		if err != nil {
+			return nil, err
+		}
+		for _, f := range attached {
+			if !slices.Contains(ids, f.ID) {
+				ids = append(ids, f.ID)
+			}
+		}
 	}
-	return ids, err
+	return ids, nil
 }
 
 const (

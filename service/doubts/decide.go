@@ -203,7 +203,7 @@ func prepareRulingValid(r *endings.Run, d *Doubt) error {
 // needsScan reports whether a scan must be uploaded before a disputed ballot, signature or the like can be ruled valid.
 // That is so if staff entered its latest version, and the records that listPapers returns for it hold no scan.
 func (d *Doubt) needsScan(db *gorm.DB) (bool, error) {
-	scans, err := listScans(db, listPapers(d.Latest()))
+	scans, err := files.ListIDs(db, listPapers(d.Latest())...)
 	return d.Latest().EnteredBy != "" && len(scans) == 0, err
 }
 
@@ -224,22 +224,6 @@ func listImpartial(db *gorm.DB, area string, d *Doubt) ([]string, error) {
 		}
 	}
 	return slices.DeleteFunc(street, func(id string) bool { return slices.Contains(involved, id) }), err
-}
-
-func listScans(db *gorm.DB, papers []model.About) ([]string, error) {
-	var ids []string
-	for _, about := range papers {
-		scans, err := files.List(db, about)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range scans {
-			if !slices.Contains(ids, f.ID) {
-				ids = append(ids, f.ID)
-			}
-		}
-	}
-	return ids, nil
 }
 
 func (s *Service) applyDecision(r *endings.Run) error {

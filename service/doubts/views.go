@@ -100,7 +100,7 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 	if e.Reason, err = s.Vault.Decrypt(answerField, d.Answer); err != nil {
 		return e, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
 	}
-	if e.Scans, err = listScans(db, papers); err != nil || a.MotionID == "" {
+	if e.Scans, err = files.ListIDs(db, papers...); err != nil || a.MotionID == "" {
 		return e, err
 	}
 	m, err := motion.Read(db, a.MotionID)

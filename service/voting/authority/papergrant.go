@@ -225,10 +225,7 @@ func (s *Service) paperGranted(db *gorm.DB, row model.Grant) (PaperGrantView, er
 	if out.OffRoll, err = s.explainOffRoll(db, &row); err != nil {
 		return out, err
 	}
-	pictures, err := files.List(db, PapersOfGrant(row.ID))
-	for _, f := range pictures {
-		out.Pictures = append(out.Pictures, f.ID)
-	}
+	out.Pictures, err = files.ListIDs(db, PapersOfGrant(row.ID))
 	return out, err
 }
 

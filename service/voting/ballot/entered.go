@@ -88,17 +88,7 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 // scanIDs returns the file ids of a paper ballot's scans. A scan is attached either to the ballot version or to its
 // printed sheet of paper, which other ballots may share.
 func scanIDs(db *gorm.DB, b *model.Ballot) ([]string, error) {
-	ids := []string{}
-	for _, about := range ListScanHolders(b.ID, b.SheetID) {
-		scans, err := files.List(db, about)
-		if err != nil {
-			return nil, err
-		}
-		for _, f := range scans {
-			ids = append(ids, f.ID)
-		}
-	}
-	return ids, nil
+	return files.ListIDs(db, ListScanHolders(b.ID, b.SheetID)...)
 }
 
 // voterFile is a voter's row with all versions of the voter's ballot.

@@ -40,13 +40,11 @@ func (s *Service) revealDelivery(db *gorm.DB, row model.Delivery) (*Delivery, er
 	var errNumber, errReason error
 	d.TrackingNumber, errNumber = s.Vault.Decrypt(trackingNumber, row.TrackingNumber)
 	d.WithdrawnReason, errReason = s.Vault.Decrypt(withdrawalReason, row.WithdrawnReason)
-	attached, err := files.List(db, filesOfDelivery(d.ID))
+	attached, err := files.ListIDs(db, filesOfDelivery(d.ID))
 	if err := errors.Join(errNumber, errReason, err); err != nil {
 		return nil, fmt.Errorf("read delivery %s: %w", d.ID, err)
 	}
-	for _, f := range attached {
-		d.Files = append(d.Files, f.ID)
-	}
+	d.Files = attached
 	return d, nil
 }
 

@@ -262,15 +262,11 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView,
 		if err != nil {
 			return nil, fmt.Errorf("read report %s: %w", r.ID, err)
 		}
-		pictures, err := files.List(db, PictureOf(r.ID))
+		pictures, err := files.ListIDs(db, PictureOf(r.ID))
 		if err != nil {
 			return nil, err
 		}
-		report := ReportView{RollReport: r.RollReport, Label: r.Label, Words: words}
-		for _, f := range pictures {
-			report.Files = append(report.Files, f.ID)
-		}
-		out = append(out, report)
+		out = append(out, ReportView{RollReport: r.RollReport, Label: r.Label, Words: words, Files: pictures})
 	}
 	return out, nil
 }

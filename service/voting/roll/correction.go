@@ -195,15 +195,11 @@ func (s *Service) CorrectionsOf(ctx context.Context, motionID string) ([]Correct
 	}
 	out := make([]CorrectionView, 0, len(rows))
 	for _, row := range rows {
-		papers, err := files.List(db, PapersOfCorrection(row.ID))
+		papers, err := files.ListIDs(db, PapersOfCorrection(row.ID))
 		if err != nil {
 			return nil, err
 		}
-		c := CorrectionView{RollCorrection: row, Files: []string{}}
-		for _, f := range papers {
-			c.Files = append(c.Files, f.ID)
-		}
-		out = append(out, c)
+		out = append(out, CorrectionView{RollCorrection: row, Files: papers})
 	}
 	return out, nil
 }
