@@ -7,6 +7,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"gongdi/internal/slicex"
 )
 
 // StaffName identifies a member of staff in a response. The handler usually sets only the ID; the missing names of a
@@ -32,10 +34,7 @@ func (a *API) finishAnswer(ctx context.Context, out any) error {
 	if len(unnamed) == 0 {
 		return nil
 	}
-	ids := make([]string, 0, len(unnamed))
-	for _, s := range unnamed {
-		ids = append(ids, s.ID)
-	}
+	ids := slicex.Map(unnamed, func(s *StaffName) string { return s.ID })
 	names, err := a.sessions.Names(ctx, ids)
 	if err != nil {
 		return fmt.Errorf("name the staff of an answer: %w", err)

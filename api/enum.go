@@ -9,7 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 )
 
 // unknownCodeMessage is the message shown to users for a value outside an enum. Programs read ProblemField.Allowed.
@@ -31,7 +31,7 @@ func noteUnknownPathCodes(hc huma.Context) huma.Context {
 		if p.In != "path" || len(p.Schema.Enum) == 0 || slices.Contains(p.Schema.Enum, any(hc.Param(p.Name))) {
 			continue
 		}
-		values := fault.CodesOf(p.Schema.Enum, func(value any) string { return fmt.Sprint(value) })
+		values := slicex.Map(p.Schema.Enum, func(value any) string { return fmt.Sprint(value) })
 		unknown = append(unknown, newUnknownCodeField("path."+p.Name, values))
 	}
 	if unknown == nil {

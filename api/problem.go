@@ -21,6 +21,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/validation"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model/quantity"
 )
@@ -94,9 +95,7 @@ func newProblem(e *fault.Error) *Problem {
 	if most, is := e.Extra["at_most_fen"].(int64); is {
 		p.Detail += fmt.Sprintf("，最多 %s 元", quantity.Fen(most))
 	}
-	for _, f := range e.Fields {
-		p.Errors = append(p.Errors, ProblemField(f))
-	}
+	p.Errors = slicex.Map(e.Fields, func(f fault.Field) ProblemField { return ProblemField(f) })
 	return p
 }
 

@@ -14,6 +14,7 @@ import (
 	"gongdi/api/server"
 	"gongdi/config"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/service/support/backup"
@@ -212,10 +213,7 @@ func (c restoreCommand) openBackup(ctx context.Context, settings config.Settings
 	if err != nil {
 		return nil, err
 	}
-	var names []string
-	for _, b := range found {
-		names = append(names, b.Name)
-	}
+	names := slicex.Map(found, func(b backup.StoredBackup) string { return b.Name })
 	switch name := filepath.Base(c.From); {
 	case len(names) == 0:
 		return nil, errNoCopy

@@ -3,6 +3,7 @@ package model
 import (
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
 )
@@ -167,9 +168,7 @@ func (m *Motion) FindMotion(id string) *Motion {
 func (m *Motion) Form() (form []vote.Question) {
 	for _, one := range m.Motions() {
 		q := vote.Question{MotionID: one.ID, Seats: one.Contest.Seats}
-		for _, o := range one.Contest.Options {
-			q.Codes = append(q.Codes, o.Code)
-		}
+		q.Codes = slicex.Map(one.Contest.Options, func(o Option) string { return o.Code })
 		form = append(form, q)
 	}
 	return form

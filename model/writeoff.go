@@ -3,6 +3,7 @@ package model
 import (
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/way"
 )
 
@@ -22,10 +23,7 @@ type WriteOffs []WriteOff
 
 // SumSheets returns the number of papers in the write-offs.
 func (all WriteOffs) SumSheets() (sheets int) {
-	for _, w := range all {
-		sheets += w.Sheets
-	}
-	return sheets
+	return slicex.Sum(all, func(w WriteOff) int { return w.Sheets })
 }
 
 // IsConfirmed reports whether a clerk's statement on uncounted papers takes effect, given the colleague who confirmed
@@ -34,12 +32,7 @@ func (m *Motion) IsConfirmed(confirmedBy string) bool { return confirmedBy != ""
 
 // ListConfirmedWriteOffs returns the write-offs that take effect.
 func (m *Motion) ListConfirmedWriteOffs() (confirmed WriteOffs) {
-	for _, w := range m.WriteOffs {
-		if m.IsConfirmed(w.ConfirmedBy) {
-			confirmed = append(confirmed, w)
-		}
-	}
-	return confirmed
+	return slicex.Filter(m.WriteOffs, func(w WriteOff) bool { return m.IsConfirmed(w.ConfirmedBy) })
 }
 
 // FindNoneCame returns the statement that no paper came back (没有纸质的), confirmed or not, or nil. One that was made for

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry/binding"
@@ -120,9 +121,7 @@ func (h *handlers) showMe(ctx context.Context, _ *struct{}) (*api.Body[meBody], 
 		return nil, err
 	}
 	ended, err := h.Bindings.EndedBindingsOf(ctx, id)
-	for _, t := range ended {
-		body.Ended = append(body.Ended, newBindingBody(t))
-	}
+	body.Ended = slicex.Map(ended, newBindingBody)
 	return api.Answer(body), err
 }
 

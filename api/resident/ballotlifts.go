@@ -3,6 +3,7 @@ package resident
 import (
 	"context"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -15,10 +16,7 @@ func (h *handlers) addLifts(ctx context.Context, m *model.Motion, ballots []ball
 		return err
 	}
 	for i := range ballots {
-		homes := map[string]bool{}
-		for _, home := range ballots[i].Properties {
-			homes[home.ID] = true
-		}
+		homes := slicex.ToMap(ballots[i].Properties, func(home propertyBody) (string, bool) { return home.ID, true })
 		ballots[i].Lifts = motion.LiftsOnBallot(lifts, homes)
 		if ballots[i].As != model.RelationTenant {
 			continue

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/vote"
@@ -137,9 +138,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, home := range homes {
-		body.Homes = append(body.Homes, placedHome{TieBody: home})
-	}
+	body.Homes = slicex.Map(homes, func(home TieBody) placedHome { return placedHome{TieBody: home} })
 	parts := []struct {
 		isNeeded bool
 		add      func(context.Context, homeReader, *homeBody) error
@@ -309,9 +308,7 @@ func newVoteTask(m *model.Motion, do string, homes []model.RollProperty, end tim
 	if m.PostponedFrom != nil { // The result comes as soon as the office has finished, on no known day.
 		task.EndsAt = nil
 	}
-	for _, home := range homes {
-		task.Homes = append(task.Homes, home.Label)
-	}
+	task.Homes = slicex.Map(homes, func(home model.RollProperty) string { return home.Label })
 	if len(homes) == 1 {
 		task.propertyID = homes[0].PropertyID
 	}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"maps"
 	"slices"
+
+	"gongdi/internal/slicex"
 )
 
 // hasSeveralEstates reports whether the resident's homes lie in more than one estate.
@@ -17,10 +19,7 @@ func (h *handlers) addPlaces(ctx context.Context, _ homeReader, body *homeBody) 
 	if !body.hasSeveralEstates() {
 		return nil
 	}
-	ids := map[string]bool{}
-	for _, step := range body.Next {
-		ids[step.TargetID] = true
-	}
+	ids := slicex.ToMap(body.Next, func(step nextStep) (string, bool) { return step.TargetID, true })
 	for _, task := range body.Running {
 		ids[task.ID] = true
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -101,10 +102,7 @@ func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.
 
 // placeMessages sets the place of each message. A message about an estate or a stairwell has that as its place.
 func (h *handlers) placeMessages(ctx context.Context, all []accountbody.MessageBody) error {
-	var ids []string
-	for _, m := range all {
-		ids = append(ids, m.About.ID)
-	}
+	ids := slicex.Map(all, func(m accountbody.MessageBody) string { return m.About.ID })
 	places, err := h.Reporting.FindPlaces(ctx, ids)
 	for i, m := range all {
 		all[i].PlaceID = places[m.About.ID]

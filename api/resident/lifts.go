@@ -12,6 +12,7 @@ import (
 	"gongdi/api/body/outsidebody"
 	"gongdi/api/body/votebody"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -141,9 +142,7 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 }) (*api.Body[unitIntentsBody], error) {
 	said := model.LiftIntent{Stance: in.Body.Stance, WillPay: in.Body.WillPay,
 		MaxFen: in.Body.MaxFen}
-	for _, c := range in.Body.Concerns {
-		said.Concerns = append(said.Concerns, model.Concern(c))
-	}
+	said.Concerns = slicex.Map(in.Body.Concerns, func(c string) model.Concern { return model.Concern(c) })
 	var err error
 	switch {
 	case in.Body.PlanID == "":
@@ -281,9 +280,7 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 	of, variants := lifts.MyShare(state.Plan, way.Variants, tie)
 	body := myShareBody{PropertyID: tie.PropertyID, Label: tie.Label, VariantBody: newVariantBody(*of),
 		Way: newLiftStage(way), Verdict: state.Verdict, PaperOnly: tie.Tenure == model.TenureOrganisation}
-	for _, m := range variants {
-		body.Variants = append(body.Variants, newVariantBody(m))
-	}
+	body.Variants = slicex.Map(variants, newVariantBody)
 	body.Relation = tie.Relation
 	body.OutsideRecords = outsidebody.ListConfirmed(state.ListRecords())
 	body.Ended = state.HasEnded()

@@ -9,6 +9,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -358,9 +359,7 @@ func (h *handlers) newMotionBody(caller model.Caller, m *model.Motion, mine []ba
 		Roll:      rollBody{Heads: m.RollHeads, Area: m.RollArea, Digest: m.RollDigest},
 		Agenda:    votebody.AgendaOf(m),
 	}
-	for _, i := range m.Items {
-		body.Items = append(body.Items, itemBody(i))
-	}
+	body.Items = slicex.Map(m.Items, func(i model.Item) itemBody { return itemBody(i) })
 	for _, v := range mine {
 		own := newBallotBody(caller, v)
 		own.Sealed = body.Status == model.StatusClosed && v.Standing != nil

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/body/casebody"
 	"gongdi/api/body/noticebody"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -117,9 +118,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	for _, o := range objections {
-		body.Objections = append(body.Objections, noticebody.Objection(o))
-	}
+	body.Objections = slicex.Map(objections, noticebody.Objection)
 	if slices.ContainsFunc(objections, func(o notices.ObjectionView) bool { return o.Overdue }) {
 		telephone, err := h.Complaints.FindTelephone(ctx, n.AreaCode)
 		if err != nil {
@@ -131,9 +130,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	for _, g := range suggestions {
-		body.Suggestions = append(body.Suggestions, noticebody.Suggestion(caller)(g))
-	}
+	body.Suggestions = slicex.Map(suggestions, noticebody.Suggestion(caller))
 	return api.Answer(body), nil
 }
 

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/voting/roll"
@@ -60,9 +61,7 @@ func (h *handlers) listChecks(ctx context.Context, _ *struct{}) (*api.Body[api.L
 			OwnersMasked: e.OwnersMasked, VoterArea: e.VoterArea,
 		}
 		body.With = newPropertyBodies(e.With)
-		for _, r := range e.Reports {
-			body.Reports = append(body.Reports, reportOf(&r))
-		}
+		body.Reports = slicex.Map(e.Reports, func(r model.RollReport) reportBody { return reportOf(&r) })
 		return body
 	})), nil
 }

@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/outsidebody"
 	"gongdi/api/body/projectbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -71,12 +72,8 @@ func (h *handlers) showWorks(ctx context.Context, in *struct {
 		return nil, err
 	}
 	b := worksBody{OutsideRecords: outsidebody.ListConfirmed(records)}
-	for _, d := range site.Days {
-		b.Days = append(b.Days, projectbody.WorksDay(d))
-	}
-	for _, r := range site.Reports {
-		b.Reports = append(b.Reports, projectbody.WorksReport(r))
-	}
+	b.Days = slicex.Map(site.Days, projectbody.WorksDay)
+	b.Reports = slicex.Map(site.Reports, projectbody.WorksReport)
 	if site.View != nil {
 		b.Project = api.Some(worksProject(site.View, site.Review))
 	}

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/endings"
@@ -74,9 +75,7 @@ func NewEndingBody(v endings.View) EndingBody {
 	for _, s := range v.Steps {
 		body.Steps = append(body.Steps, endingStep{s.Action, api.StaffOf(s.StaffID), s.At, s.Reason, s.Consequences})
 	}
-	for _, t := range v.Tasks {
-		body.Tasks = append(body.Tasks, endingTask{t.ID, t.Text, t.Link})
-	}
+	body.Tasks = slicex.Map(v.Tasks, func(t model.EndingTask) endingTask { return endingTask{t.ID, t.Text, t.Link} })
 	return body
 }
 

@@ -6,6 +6,8 @@ import (
 	"errors"
 	"maps"
 	"time"
+
+	"gongdi/internal/slicex"
 )
 
 // Kind is the category of an Error. The API chooses the HTTP status by it.
@@ -117,17 +119,8 @@ func InvalidField(location, message string) *Error { return ErrInvalid.At(locati
 // UnknownCode returns ErrInvalid for a field whose value is not one of the allowed codes, and lists those codes for
 // programs. Screens show only the message.
 func UnknownCode[Code ~string](location, message string, allowed []Code) *Error {
-	codes := CodesOf(allowed, func(c Code) string { return string(c) })
+	codes := slicex.Map(allowed, func(c Code) string { return string(c) })
 	return ErrInvalid.With(Field{Location: location, Message: message, Allowed: codes})
-}
-
-// CodesOf returns the code of each row, for example to build the list of valid codes that UnknownCode takes.
-func CodesOf[Row any, Code ~string](rows []Row, codeOf func(Row) Code) []Code {
-	codes := make([]Code, len(rows))
-	for i, row := range rows {
-		codes[i] = codeOf(row)
-	}
-	return codes
 }
 
 // First returns the first *Error among joined or wrapped errors, or err itself if there is none.

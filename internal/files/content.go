@@ -15,6 +15,7 @@ import (
 	_ "golang.org/x/image/webp" // reads pictures that phones send
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 )
 
 // Errors for rejected uploads.
@@ -163,10 +164,7 @@ func hasOnlyWebMSound(content []byte) bool {
 	const seekID = "\x53\xab\x84" // an index before the tracks names the cluster too
 	head := bytes.ReplaceAll(content[:min(len(content), longestHead)], []byte(seekID+cluster), nil)
 	head, _, found := bytes.Cut(head, []byte(cluster))
-	kinds := map[byte]bool{}
-	for _, codec := range webMCodec.FindAll(head, -1) {
-		kinds[codec[0]] = true
-	}
+	kinds := slicex.ToMap(webMCodec.FindAll(head, -1), func(codec []byte) (byte, bool) { return codec[0], true })
 	return found && kinds['A'] && !kinds['V']
 }
 

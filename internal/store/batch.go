@@ -12,6 +12,8 @@ import (
 	"time"
 
 	"gorm.io/gorm"
+
+	"gongdi/internal/slicex"
 )
 
 const (
@@ -140,10 +142,7 @@ func (b *Batcher[In, Out]) serveBatch(calls []*batchCall[In, Out]) (results []Ou
 			err = fmt.Errorf("panic of kind %T in a batch: %s", failure, debug.Stack())
 		}
 	}()
-	inputs := make([]In, len(calls))
-	for i, c := range calls {
-		inputs[i] = c.in
-	}
+	inputs := slicex.Map(calls, func(c *batchCall[In, Out]) In { return c.in })
 	return b.Serve(context.Background(), inputs)
 }
 
@@ -192,10 +191,7 @@ func (w *BatchWriter[In, Out]) Do(ctx context.Context, in In) (none Out, _ error
 }
 
 func (w *BatchWriter[In, Out]) writeBatch(ctx context.Context, requests []keyedInput[In]) (outcomes []*Out, err error) {
-	inputs := make([]In, len(requests))
-	for i, r := range requests {
-		inputs[i] = r.in
-	}
+	inputs := slicex.Map(requests, func(r keyedInput[In]) In { return r.in })
 	err = w.db.runPipelined(ctx, func(tx *gorm.DB) error {
 		if outcomes, err = w.writeAll(tx, inputs); err != nil {
 			return err

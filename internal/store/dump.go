@@ -12,6 +12,7 @@ import (
 
 	"github.com/pressly/goose/v3"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/migration"
 )
 
@@ -161,10 +162,7 @@ func sortedColumns(rows *sql.Rows, table string) ([]string, error) {
 func quoteName(name string) string { return "`" + strings.ReplaceAll(name, "`", "") + "`" }
 
 func quoteNames(names []string) string {
-	quotedNames := make([]string, 0, len(names))
-	for _, n := range names {
-		quotedNames = append(quotedNames, quoteName(n))
-	}
+	quotedNames := slicex.Map(names, quoteName)
 	return strings.Join(quotedNames, ", ")
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -84,10 +85,7 @@ func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowU
 		return nil
 	}
 	if isSQLite(tx) {
-		values := make([][]any, len(rows))
-		for i, r := range rows {
-			values[i] = append(slices.Clip(r.Values), r.ParentID, r.ID)
-		}
+		values := slicex.Map(rows, func(r RowUpdate) []any { return append(slices.Clip(r.Values), r.ParentID, r.ID) })
 		return execEach(tx, "UPDATE "+table+" SET "+strings.Join(columns, " = ?, ")+" = ? WHERE "+parent+
 			" = ? AND id = ?", values)
 	}
@@ -97,10 +95,7 @@ func UpdateRows(tx *gorm.DB, table, parent string, columns []string, rows []RowU
 		expression, values := valueByID(rows, i)
 		assignments, args = append(assignments, column+" = "+expression), append(args, values...)
 	}
-	keys := make([][]any, len(rows))
-	for i, r := range rows {
-		keys[i] = []any{r.ParentID, r.ID}
-	}
+	keys := slicex.Map(rows, func(r RowUpdate) []any { return []any{r.ParentID, r.ID} })
 	where, values := WhereKeys([]string{parent, "id"}, keys)
 	return execPlain(tx, "UPDATE "+table+" FORCE INDEX (PRIMARY) SET "+strings.Join(assignments, ", ")+" WHERE "+where,
 		args, values)
@@ -143,9 +138,7 @@ func WhereKeys(columns []string, keys [][]any) (condition string, args []any) {
 
 // WhereIn returns an SQL condition "column IN (…)" with its arguments. values must not be empty.
 func WhereIn(column string, values []string) (condition string, args []any) {
-	for _, value := range slices.Compact(slices.Sorted(slices.Values(values))) {
-		args = append(args, value)
-	}
+	args = slicex.Map(slices.Compact(slices.Sorted(slices.Values(values))), func(value string) any { return value })
 	return column + " IN " + listPlaceholders(len(args)), args
 }
 

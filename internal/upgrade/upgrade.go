@@ -13,6 +13,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 )
 
@@ -60,10 +61,7 @@ func (l List) RunBackground(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var failures []error
-	for _, step := range steps {
-		failures = append(failures, l.runStep(ctx, step))
-	}
+	failures := slicex.Map(steps, func(step Step) error { return l.runStep(ctx, step) })
 	return errors.Join(failures...)
 }
 

@@ -3,6 +3,7 @@ package workbook
 import (
 	"context"
 	"io"
+	"slices"
 )
 
 // ReadWithMerges calls take for each non-empty row of all visible sheets, within the Small limits. The callback also
@@ -30,12 +31,7 @@ func ReadWithMerges(ctx context.Context, src io.ReaderAt, size int64,
 // MergedFromAbove reports whether a merged range from an earlier row extends into this row and has its first column at
 // the given index (from 0).
 func (r Row) MergedFromAbove(column int) bool {
-	for _, m := range r.Merges {
-		if m.Left == column+1 && m.Top < r.Number {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(r.Merges, func(m Range) bool { return m.Left == column+1 && m.Top < r.Number })
 }
 
 func (r Row) spreadMerged(merged map[Range]Cell) []Cell {

@@ -14,6 +14,7 @@ import (
 	"unicode/utf8"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 )
 
 // Errors about a spreadsheet file as a whole.
@@ -140,11 +141,7 @@ func Open(_ context.Context, src io.ReaderAt, size int64) (*Book, error) {
 
 // Sheets returns the names of the visible sheets, in order.
 func (b *Book) Sheets() []string {
-	names := make([]string, len(b.tables))
-	for i, t := range b.tables {
-		names[i] = t.name
-	}
-	return names
+	return slicex.Map(b.tables, func(t table) string { return t.name })
 }
 
 // Rows calls take for each non-empty row of a sheet, in order. An error from take stops it and is returned. It can

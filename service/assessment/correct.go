@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
@@ -194,10 +195,7 @@ WHERE type = 'community' AND code BETWEEN ? ORDER BY code`
 	if err != nil {
 		return nil, err
 	}
-	var codes []string
-	for _, d := range directory.ListOn(area, s.today()) {
-		codes = append(codes, d.Code)
-	}
+	codes := slicex.Map(directory.ListOn(area, s.today()), func(d model.Department) string { return d.Code })
 	if present.UnitKind == assess.Department && !slices.Contains(codes, present.UnitCode) {
 		codes = append(codes, present.UnitCode) // The department has since been retired.
 	}

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
@@ -27,11 +28,7 @@ func itemsOf(db *gorm.DB, period, area string) (map[model.Assessed][]model.Asses
 	if err := db.Raw(standingItems, period, area).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the items of %s: %w", period, err)
 	}
-	out := map[model.Assessed][]model.AssessmentItem{}
-	for _, r := range rows {
-		out[r.Assessed] = append(out[r.Assessed], r)
-	}
-	return out, nil
+	return slicex.GroupBy(rows, func(r model.AssessmentItem) model.Assessed { return r.Assessed }), nil
 }
 
 // Items lists the manual bonuses and deductions (加减分) of an assessment period (考核), including cancelled ones. It

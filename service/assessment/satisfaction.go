@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
 	"gongdi/service/projects"
@@ -27,10 +27,7 @@ func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p
 	if err := db.Raw(estatesOfArea, access.Area(area), reporting.TrialEstate).Scan(&estates).Error; err != nil {
 		return fmt.Errorf("list the estates of area %s: %w", area, err)
 	}
-	ids := make([]string, len(estates))
-	for i := range estates {
-		ids[i] = estates[i].ID
-	}
+	ids := slicex.Map(estates, func(e model.Estate) string { return e.ID })
 	rates, err := s.Projects.ReadRates(ctx, ids, p.Until.Start())
 	if err != nil {
 		return err
@@ -40,7 +37,7 @@ func (s *Service) countSatisfaction(ctx context.Context, db *gorm.DB, f facts, p
 		return err
 	}
 	f[assess.SurveySatisfaction] = map[string]fact{}
-	for unit, own := range store.GroupBy(estates, func(e *model.Estate) string { return e.AreaCode }) {
+	for unit, own := range slicex.GroupBy(estates, func(e model.Estate) string { return e.AreaCode }) {
 		f[assess.SurveySatisfaction][unit] = newSatisfactionFact(own, rates)
 	}
 	return nil

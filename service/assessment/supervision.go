@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -169,10 +170,7 @@ func (s *Service) Visits(ctx context.Context, caller model.Caller, n Filter) ([]
 }
 
 func withPictures(db *gorm.DB, visits []Visit) error {
-	ids := make([]string, 0, len(visits))
-	for i := range visits {
-		ids = append(ids, visits[i].ID)
-	}
+	ids := slicex.Map(visits, func(v Visit) string { return v.ID })
 	pictures, err := files.IDsOf(db, VisitPictures("").Type, ids)
 	for i := range visits {
 		visits[i].Files = pictures[visits[i].ID]

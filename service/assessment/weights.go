@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -64,10 +65,7 @@ func weightsOn(db *gorm.DB, area string, kind assess.Kind, day quantity.Date) (m
 	rows = slices.DeleteFunc(rows, func(r model.AssessmentWeight) bool {
 		return r.UnitKind != kind || r.ValidFrom > day || r.ValidUntil != "" && r.ValidUntil < day
 	})
-	out := map[string]int64{}
-	for _, i := range assess.ListIndicators(kind) {
-		out[i.Code] = 0
-	}
+	out := slicex.ToMap(assess.ListIndicators(kind), func(i assess.Indicator) (string, int64) { return i.Code, 0 })
 	for _, r := range rows {
 		if _, known := out[r.Indicator]; known {
 			out[r.Indicator] = r.Weight
@@ -88,7 +86,7 @@ func (s *Service) SetWeights(ctx context.Context, caller model.Caller, kind asse
 	weights map[string]int64) error {
 	if assess.ValidateWeights(kind, weights) != nil {
 		return fault.UnknownCode("body.weights", "须包括该类单位的全部指标，每项0至100分，合计100分",
-			fault.CodesOf(assess.ListIndicators(kind), func(i assess.Indicator) string { return i.Code }))
+			slicex.Map(assess.ListIndicators(kind), func(i assess.Indicator) string { return i.Code }))
 	}
 	if from < s.today() {
 		return fault.ErrInvalid.At("body.from", "不能早于今天")

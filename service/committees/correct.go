@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/support/corrections"
 )
@@ -58,10 +59,7 @@ func (s *Service) snapshotRecords(tx *gorm.DB, r *records) (values corrections.S
 		if err != nil {
 			return nil, err
 		}
-		var names []string
-		for _, p := range preparers {
-			names = append(names, p.Name+"（"+PreparerWords[p.Role]+"）")
-		}
+		names := slicex.Map(preparers, func(p Preparer) string { return p.Name + "（" + PreparerWords[p.Role] + "）" })
 		values.Add(f.ID+".preparers", "筹备组成员", strings.Join(names, "、"))
 	}
 	return values, nil

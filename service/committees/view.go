@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
@@ -181,10 +182,7 @@ func ListFileIDs(tx *gorm.DB, about model.About) ([]string, error) {
 
 // readHomes returns the homes of an estate's committee members and elected candidates, keyed by property ID.
 func (r *records) readHomes(tx *gorm.DB) (map[string]home, error) {
-	var ids []string
-	for _, m := range slices.Concat(r.members, r.misplaced) {
-		ids = append(ids, m.PropertyID)
-	}
+	ids := slicex.Map(slices.Concat(r.members, r.misplaced), func(m member) string { return m.PropertyID })
 	for _, c := range slices.Concat(r.next.Members, r.next.Alternates, r.own.Members, r.own.Alternates) {
 		ids = append(ids, c.PropertyID)
 	}

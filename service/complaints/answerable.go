@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/access"
@@ -168,7 +168,7 @@ func (s *Service) attributeReturnsAndReopenings(db *gorm.DB, q *caseQuery, parts
 	if err != nil {
 		return err
 	}
-	for _, history := range store.GroupBy(steps, func(t *handlingStep) string { return t.CaseID }) {
+	for _, history := range slicex.GroupBy(steps, func(t handlingStep) string { return t.CaseID }) {
 		code := history[0].Part
 		if h, isMerged := hosts[history[0].HostID]; isMerged {
 			code = h.Department

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -153,10 +154,7 @@ func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.Al
 	if err != nil || len(alerts) == 0 {
 		return nil, total, err
 	}
-	ids := make([]string, len(alerts))
-	for i, a := range alerts {
-		ids[i] = a.ComplaintID
-	}
+	ids := slicex.Map(alerts, func(a AlertedCase) string { return a.ComplaintID })
 	var cases []model.Complaint
 	err = db.Raw("SELECT id, number, department_name, status FROM complaints WHERE id IN ?", ids).Scan(&cases).Error
 	if err != nil {

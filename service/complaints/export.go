@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -83,10 +84,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 
 // latestAnswers returns each case's latest answer that was not withdrawn, still encrypted, by case ID.
 func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]string, error) {
-	ids := make([]string, len(rows))
-	for i := range rows {
-		ids[i] = rows[i].ID
-	}
+	ids := slicex.Map(rows, func(l ListedCase) string { return l.ID })
 	answers, err := readTexts(db, answersOf, ids)
 	if err != nil {
 		return nil, fmt.Errorf("read answers: %w", err)

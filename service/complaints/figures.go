@@ -12,6 +12,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -304,10 +305,7 @@ func (s *Service) WriteStatistics(ctx context.Context, caller model.Caller, f Fi
 	if err != nil {
 		return err
 	}
-	lines := make([]document.CaseFigures, 0, len(rows))
-	for _, r := range rows {
-		lines = append(lines, r.ToDocument())
-	}
+	lines := slicex.Map(rows, func(r Figures) document.CaseFigures { return r.ToDocument() })
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {
 		return err

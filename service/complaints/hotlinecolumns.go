@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 )
 
@@ -97,10 +98,7 @@ func listUnknownColumns(headings []workbook.FoundHeading) []workbook.Finding {
 
 // listUnreadSheets returns a warning for each worksheet that has headings but yielded no ticket row.
 func listUnreadSheets(headings []workbook.FoundHeading, rows []row) (unread []workbook.Finding) {
-	done := map[string]bool{}
-	for _, r := range rows {
-		done[r.Sheet] = true
-	}
+	done := slicex.ToMap(rows, func(r row) (string, bool) { return r.Sheet, true })
 	for _, h := range headings {
 		if !done[h.Sheet] {
 			unread = append(unread, workbook.Finding{Sheet: h.Sheet, Row: h.Row, Code: "sheet_unread",

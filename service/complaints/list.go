@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -72,10 +73,7 @@ func (s *Service) describeRows(ctx context.Context, caller model.Caller, rows []
 
 func (s *Service) readListedMatters(db *gorm.DB, rows []ListedCase,
 	audienceFor func(*model.Complaint) audience) ([]matter, error) {
-	cases := make([]model.Complaint, len(rows))
-	for i := range rows {
-		cases[i] = rows[i].Complaint
-	}
+	cases := slicex.Map(rows, func(l ListedCase) model.Complaint { return l.Complaint })
 	return s.readMatters(db, cases, audienceFor)
 }
 

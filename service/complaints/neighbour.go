@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
@@ -38,11 +39,7 @@ func neighboursOf(tx *gorm.DB, c *model.Complaint, now time.Time) ([]string, err
 	if err := tx.Raw(joinsOf+" ORDER BY j.resident_id", c.ID, now).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read who joined case %s: %w", c.ID, err)
 	}
-	residents := make([]string, 0, len(rows))
-	for _, j := range rows {
-		residents = append(residents, j.ResidentID)
-	}
-	return residents, nil
+	return slicex.Map(rows, func(j model.ComplaintJoin) string { return j.ResidentID }), nil
 }
 
 // asksNeighbour reports whether a case awaits the rating of a neighbour who joined it. That is so from the answer until

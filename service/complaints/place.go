@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/support/access"
 	"gongdi/service/support/county"
@@ -30,7 +31,7 @@ func findStreet(division county.Division, code string) (model.Area, error) {
 	i := slices.IndexFunc(division.Streets, func(street model.Area) bool { return street.Code == code })
 	if i < 0 {
 		return model.Area{}, fault.UnknownCode("body.street_code", "没有这个街道",
-			fault.CodesOf(division.Streets, func(street model.Area) string { return street.Code }))
+			slicex.Map(division.Streets, func(street model.Area) string { return street.Code }))
 	}
 	return division.Streets[i], nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -226,10 +227,7 @@ func (s *Service) readRedactedSteps(db *gorm.DB, caller model.Caller, c *model.C
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].ID)
-	}
+	ids := slicex.Map(rows, func(c model.ComplaintStep) string { return c.ID })
 	papers, err := files.ListOf(db, FilesOfStep("").Type, ids)
 	if err != nil {
 		return nil, err

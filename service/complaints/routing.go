@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -90,7 +91,7 @@ func (r *routing) findCategory(code string) (model.Category, bool) {
 }
 
 func (r *routing) refuseCategory() error {
-	codes := fault.CodesOf(r.categories, func(c model.Category) string { return c.Code })
+	codes := slicex.Map(r.categories, func(c model.Category) string { return c.Code })
 	return fault.UnknownCode("body.category", "没有这个分类", codes)
 }
 

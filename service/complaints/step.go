@@ -13,6 +13,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -397,10 +398,7 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 		e.Detail += "，没有可以进行的步骤"
 		return e.WithExtra("allowed", allowed).WithExtra("state", d.c.Status)
 	}
-	names := make([]string, 0, len(allowed))
-	for _, step := range allowed {
-		names = append(names, StepWords[step])
-	}
+	names := slicex.Map(allowed, func(step complaint.Step) string { return StepWords[step] })
 	e.Detail += "，可以进行的是：" + strings.Join(names, "、")
 	return e.WithExtra("allowed", allowed).WithExtra("state", d.c.Status)
 }

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -67,11 +68,7 @@ type PaperHome struct {
 }
 
 func (v *PaperVoter) homeLabels() []string {
-	labels := make([]string, 0, len(v.Homes))
-	for _, h := range v.Homes {
-		labels = append(labels, h.Label)
-	}
-	return labels
+	return slicex.Map(v.Homes, func(h PaperHome) string { return h.Label })
 }
 
 // homesText returns the voter's homes as text, each with its area if there are several.
@@ -276,11 +273,7 @@ func (m PaperMotion) heading() string {
 }
 
 func (m PaperMotion) boxedItems() []string {
-	items := make([]string, 0, len(m.Items))
-	for _, item := range m.Items {
-		items = append(items, "☐ "+item)
-	}
-	return items
+	return slicex.Map(m.Items, func(item string) string { return "☐ " + item })
 }
 
 func (s *sheet) drawBallot(p Papers, v *PaperVoter) {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -226,10 +227,7 @@ func (b *book) setLayout(name string, heads int, widths []float64) error {
 
 // addRow writes a worksheet row. newCell styles each value according to its type.
 func (t *bookSheet) addRow(values ...any) {
-	cells := make([]any, len(values))
-	for i, v := range values {
-		cells[i] = t.book.newCell(v)
-	}
+	cells := slicex.Map(values, func(v any) any { return t.book.newCell(v) })
 	t.writeRow(cells)
 }
 

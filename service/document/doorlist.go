@@ -6,6 +6,7 @@ import (
 	"io"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -196,12 +197,7 @@ func (a *announcement) drawDoor(door ListedDoor, x, width, height float64) {
 }
 
 func (r *Result) countTakingPart(list []ListedDoor) (homes int) {
-	for _, door := range list {
-		if r.describeDoor(door) != "" {
-			homes++
-		}
-	}
-	return homes
+	return slicex.Count(list, func(door ListedDoor) bool { return r.describeDoor(door) != "" })
 }
 
 // drawDoorListEnd draws the end of a building's participation list: the totals, how to object, and the area for the

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -210,10 +211,7 @@ func WritePreparers(w io.Writer, n PreparersNotice) error {
 		s.drawParagraph(fmt.Sprintf("%s业主大会筹备组于%s成立，由 %d 人组成，负责业主大会会议的筹备工作。现将成员名单公示如下。",
 			n.Estate, dayText(n.FormedOn), len(n.Preparers)))
 		s.skipHeight(bodyLead / 2)
-		var facts []fact
-		for _, p := range n.Preparers {
-			facts = append(facts, fact{p.Name, p.Text})
-		}
+		facts := slicex.Map(n.Preparers, func(p NamedText) fact { return fact{p.Name, p.Text} })
 		s.drawFacts(facts...)
 		s.skipHeight(bodyLead / 2)
 		s.keepTogether(sealHeight + 3*bodyLead)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/opinion"
 )
 
@@ -75,9 +76,7 @@ func (s *sheet) drawMatrix(label string, rows []opinion.Question, numbers []stri
 }
 
 func listMatrixHeads(q *opinion.Question) (heads []string) {
-	for _, o := range q.Choices() {
-		heads = append(heads, o.Label)
-	}
+	heads = slicex.Map(q.Choices(), func(o opinion.Option) string { return o.Label })
 	if q.UnknownOption == "" {
 		heads = append(heads, "不清楚")
 	}

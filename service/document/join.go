@@ -8,6 +8,8 @@ import (
 	"io"
 	"regexp"
 	"strconv"
+
+	"gongdi/internal/slicex"
 )
 
 // A joinedPDF concatenates several PDF files into one, writing each as soon as it is added. gopdf holds every drawing
@@ -78,10 +80,7 @@ func (j *joinedPDF) addPart(file []byte, pages int, comment string) error {
 	if table == 0 {
 		return errNoTable
 	}
-	var starts []int
-	for _, entry := range xrefEntry.FindAllSubmatch(file[table:], -1) {
-		starts = append(starts, atoi(entry[1]))
-	}
+	starts := slicex.Map(xrefEntry.FindAllSubmatch(file[table:], -1), func(entry [][]byte) int { return atoi(entry[1]) })
 	starts = append(starts, table)
 	shift := len(j.offsets) - 1 // the part's own catalogue is left out
 	for i := 1; i < len(starts)-1; i++ {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -135,10 +136,7 @@ func (p pollResult) drawProof() {
 	}
 	text := fmt.Sprintf("%s开始，%s截止，%s封存。", instantText(r.Period.Opens), instantText(r.Period.Closes),
 		instantText(r.Period.Sealed))
-	var extensions []string
-	for _, e := range r.Period.Extensions {
-		extensions = append(extensions, "延长到"+instantText(e.To))
-	}
+	extensions := slicex.Map(r.Period.Extensions, func(e Extension) string { return "延长到" + instantText(e.To) })
 	if len(extensions) > 0 {
 		text += shorten("原定"+instantText(r.Period.Extensions[0].From)+"截止，"+strings.Join(extensions, "，又")+"。",
 			longestHistory)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -66,10 +67,7 @@ func writePollSheet(out io.Writer, r *Result) error {
 }
 
 func (r *Result) describeItems() string {
-	var labels []string
-	for _, item := range r.Items {
-		labels = append(labels, item.Label)
-	}
+	labels := slicex.Map(r.Items, func(item Item) string { return item.Label })
 	if len(labels) == 0 {
 		return ""
 	}

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -143,10 +144,7 @@ func WriteReviewSheet(w io.Writer, p ProjectPaper, names []string, opinion strin
 			fact{"居民参与", p.Review}, fact{"具体意见", opinion})
 		s.drawNote("本表有居民姓名，由街道和社区留存，不随验收报告上报，不张贴。")
 		s.drawNote(provenanceText(p.From))
-		var signatories []fact
-		for _, name := range names {
-			signatories = append(signatories, fact{"居民代表", name})
-		}
+		signatories := slicex.Map(names, func(name string) fact { return fact{"居民代表", name} })
 		s.skipHeight(bodyLead / 2)
 		s.drawSignatures(signatories...)
 	})

@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -14,10 +15,7 @@ func WriteQuestionnaire(w io.Writer, columns []Head, rows [][]string, notes []st
 	b := newBook(from)
 	t := b.newSheet("问卷", columns...)
 	for _, row := range rows {
-		cells := make([]any, 0, len(row))
-		for _, cell := range row {
-			cells = append(cells, cell)
-		}
+		cells := slicex.Map(row, func(cell string) any { return cell })
 		t.addRow(cells...)
 	}
 	t.finishSheet()

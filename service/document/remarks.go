@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // annotatedHomes is a group of homes that a vote's result announcement must mention, with the reason and its effect on
@@ -24,13 +26,7 @@ func (r *Result) toExplain() []annotatedHomes {
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},
 		{r.adaptToPoll("纸质票因误录或查实作废而撤回的"), "，撤回的不计票", r.Retracted},
 	}
-	var out []annotatedHomes
-	for _, e := range all {
-		if len(e.homes) > 0 {
-			out = append(out, e)
-		}
-	}
-	return out
+	return slicex.Filter(all, func(e annotatedHomes) bool { return len(e.homes) > 0 })
 }
 
 // drawRemarks draws the remarks on a result, such as ballots that did not count and homes whose data are incomplete.
@@ -168,10 +164,7 @@ func (r *Result) fingerprintFacts() []fact {
 }
 
 func (r *Result) fingerprints() (lines []string) {
-	for _, f := range r.fingerprintFacts() {
-		lines = append(lines, f.name+"："+f.value)
-	}
-	return lines
+	return slicex.Map(r.fingerprintFacts(), func(f fact) string { return f.name + "：" + f.value })
 }
 
 // drawRights draws the legal notice: the owners' right to challenge a decision in court, or that a willingness poll is

@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -55,10 +56,7 @@ func ReportPDF(w io.Writer, r Report) error {
 				t.columns = append(t.columns, column{h.Name, h.Share, stand})
 			}
 			for _, row := range p.Rows {
-				cells := make([]string, 0, len(row))
-				for _, cell := range row {
-					cells = append(cells, printedValue(cell))
-				}
+				cells := slicex.Map(row, printedValue)
 				t.rows = append(t.rows, cells)
 			}
 			s.keepTogether(s.headingHeight(p.Title) + s.measureShortTable(t))
@@ -150,10 +148,7 @@ func (b *book) addReport(r Report) {
 
 // addFigures writes a worksheet row of report cells.
 func (t *bookSheet) addFigures(row []any) {
-	cells := make([]any, 0, len(row))
-	for _, cell := range row {
-		cells = append(cells, inBook(cell))
-	}
+	cells := slicex.Map(row, inBook)
 	t.addRow(cells...)
 }
 

@@ -3,6 +3,8 @@ package document
 import (
 	"fmt"
 	"time"
+
+	"gongdi/internal/slicex"
 )
 
 // SealWait says how long a vote's seal (封存) waited, and what became of the papers that were not typed in time.
@@ -67,17 +69,11 @@ func (r *Result) listWaitNotes() (notes []string) {
 	if !r.Wait.FirstEnd.IsZero() {
 		notes = append(notes, r.adaptToPoll("封存推迟")+r.describeWait())
 	}
-	late := 0
-	for _, line := range r.Wait.LateReceipts {
-		late += line.Sheets
-	}
+	late := slicex.Sum(r.Wait.LateReceipts, func(line LateReceipt) int { return line.Sheets })
 	if late > 0 {
 		notes = append(notes, fmt.Sprintf("%d张纸质票在原定计票期过后才登记", late))
 	}
-	writtenOff := 0
-	for _, w := range r.Wait.WriteOffs {
-		writtenOff += w.Sheets
-	}
+	writtenOff := slicex.Sum(r.Wait.WriteOffs, func(w WriteOff) int { return w.Sheets })
 	if writtenOff > 0 {
 		notes = append(notes, fmt.Sprintf(r.adaptToPoll("%d张登记过的纸质票没有录入，已核销"), writtenOff))
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -69,10 +70,7 @@ func (s *sheet) drawServiceCounts(c *DeliveryCounts, k Kind) {
 			[]string{"面积（㎡）", c.Served.Area.Grouped(), c.Announced.Area.Grouped(), c.Unserved.Area.Grouped()})
 	}
 	s.drawTable(t)
-	var ways []string
-	for _, w := range c.Ways {
-		ways = append(ways, fmt.Sprintf("%s%d%s", w.Label, w.Heads, unit))
-	}
+	ways := slicex.Map(c.Ways, func(w Item) string { return fmt.Sprintf("%s%d%s", w.Label, w.Heads, unit) })
 	if len(ways) > 0 {
 		s.drawPlain("送达方式：" + strings.Join(ways, "，") + "。")
 	}

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/signintech/gopdf"
+
+	"gongdi/internal/slicex"
 )
 
 // Page layout in points: A4 with the margins of an official letter.
@@ -271,10 +273,7 @@ func (s *sheet) noteMissing() {
 }
 
 func missingNote(missing []rune) string {
-	points := make([]string, len(missing))
-	for i, r := range missing {
-		points[i] = fmt.Sprintf("U+%04X", r)
-	}
+	points := slicex.Map(missing, func(r rune) string { return fmt.Sprintf("U+%04X", r) })
 	return "注：字库中没有的字以〓代替，各字的统一码依次为" + strings.Join(points, "、") + "。"
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -102,16 +103,10 @@ func SurveyBook(w io.Writer, r SurveyReport, c CodedAnswers) error {
 	if r.Earlier != nil {
 		r.Earlier.writeSheet(b, r)
 	}
-	fields := make([]Head, 0, len(c.Head))
-	for _, head := range c.Head {
-		fields = append(fields, Head{SafeText(head), 14})
-	}
+	fields := slicex.Map(c.Head, func(head string) Head { return Head{SafeText(head), 14} })
 	t = b.newSheet("编码数据", fields...)
 	for _, row := range c.Rows {
-		cells := make([]any, 0, len(row))
-		for _, cell := range row {
-			cells = append(cells, cell)
-		}
+		cells := slicex.Map(row, func(cell string) any { return cell })
 		t.addRow(cells...)
 	}
 	t.finishSheet()
@@ -140,10 +135,7 @@ func CodedCSV(w io.Writer, c CodedAnswers) error {
 	out := csv.NewWriter(w)
 	out.UseCRLF = true
 	for _, row := range append([][]string{c.Head}, c.Rows...) {
-		safe := make([]string, 0, len(row))
-		for _, cell := range row {
-			safe = append(safe, guardNegative(cell))
-		}
+		safe := slicex.Map(row, guardNegative)
 		if err := out.Write(safe); err != nil {
 			return fmt.Errorf("write a CSV: %w", err)
 		}

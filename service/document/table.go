@@ -1,6 +1,10 @@
 package document
 
-import "slices"
+import (
+	"slices"
+
+	"gongdi/internal/slicex"
+)
 
 // The text alignments of a table column.
 const (
@@ -90,11 +94,7 @@ func (s *sheet) measureShortTable(t table) float64 {
 const underTable = 8.0
 
 func (t table) listHeads() []string {
-	heads := make([]string, len(t.columns))
-	for i, c := range t.columns {
-		heads[i] = c.head
-	}
-	return heads
+	return slicex.Map(t.columns, func(c column) string { return c.head })
 }
 
 func (t table) columnWidths() []float64 {
@@ -102,11 +102,7 @@ func (t table) columnWidths() []float64 {
 	for _, c := range t.columns {
 		sum += c.share
 	}
-	widths := make([]float64, len(t.columns))
-	for i, c := range t.columns {
-		widths[i] = textWidth * c.share / sum
-	}
-	return widths
+	return slicex.Map(t.columns, func(c column) float64 { return textWidth * c.share / sum })
 }
 
 // wrapCells breaks the texts of a row into lines.

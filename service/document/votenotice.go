@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -86,10 +87,7 @@ func (r *Result) addAgenda(w *wallSheet) {
 		}
 		return
 	}
-	var items []string
-	for _, item := range r.Items {
-		items = append(items, item.Label)
-	}
+	items := slicex.Map(r.Items, func(item Item) string { return item.Label })
 	w.addFacts(fact{"可以选择的改造内容（可多选）", joinLabels(items)})
 	if r.Selection != nil {
 		w.addFacts(fact{"名额", r.Selection.seatsText()})

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // A wallLayout sets the font size and the level of detail of a result's wall poster. Anything left out is in the annex.
@@ -345,10 +347,7 @@ func (w wall) drawFoot() {
 		w.setPen(0.6, 0)
 		w.pdf.Line(x+4*bodySize, y, x+135, y)
 	}
-	var issuer []string
 	name := w.printableText(shorten(w.r.Convener, max(w.longest, 48)))
-	for _, l := range w.newMeasure(bodySize, issuerWidth, 0).wrapText(name) {
-		issuer = append(issuer, l.text)
-	}
+	issuer := slicex.Map(w.newMeasure(bodySize, issuerWidth, 0).wrapText(name), func(l line) string { return l.text })
 	w.drawStampPlace(strings.Join(issuer, "\n"), dayText(w.r.Signed))
 }

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/settlement"
@@ -170,10 +171,7 @@ func listPapers(a *model.Act) []model.About {
 
 // Label returns the labels of the homes that the disputed act (存疑事项) concerns, joined with "、".
 func (d *Doubt) Label() string {
-	labels := make([]string, len(d.Acts))
-	for i := range d.Acts {
-		labels[i] = d.Acts[i].Label
-	}
+	labels := slicex.Map(d.Acts, func(a model.Act) string { return a.Label })
 	slices.Sort(labels)
 	return strings.Join(slices.Compact(labels), "、")
 }

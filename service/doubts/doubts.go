@@ -15,6 +15,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -203,7 +204,7 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Ownershi
 		}
 		return titles.AddEnding(r, d, onPaper)
 	})
-	byKind := store.GroupBy(runs, func(r **endings.Run) string { return (*r).Kind })
+	byKind := slicex.GroupBy(runs, func(r *endings.Run) string { return (*r).Kind })
 	runs = slices.Concat(byKind[registry.KindBindingEnd], byKind[registry.KindDeath], byKind[registry.KindSale])
 	for _, r := range runs {
 		if err := add(r); err != nil {
@@ -275,10 +276,7 @@ func listDecidedActs(stored []*Doubt) map[string]bool {
 }
 
 func listHomes(acts []model.Act) []string {
-	homes := make([]string, len(acts))
-	for i := range acts {
-		homes[i] = acts[i].PropertyID
-	}
+	homes := slicex.Map(acts, func(a model.Act) string { return a.PropertyID })
 	slices.Sort(homes)
 	return slices.Compact(homes)
 }

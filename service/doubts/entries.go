@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
@@ -121,11 +122,5 @@ func (s *Service) listOwn(db *gorm.DB, residentID string) ([]*Doubt, error) {
 	if err != nil {
 		return nil, err
 	}
-	var own []*Doubt
-	for _, d := range e.all {
-		if slices.Contains(e.listDeniers(d), residentID) {
-			own = append(own, d)
-		}
-	}
-	return own, nil
+	return slicex.Filter(e.all, func(d *Doubt) bool { return slices.Contains(e.listDeniers(d), residentID) }), nil
 }

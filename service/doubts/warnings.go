@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/voting"
@@ -97,9 +98,5 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.Result
 // that has no ruling yet.
 func (s *Service) ListDoubtedActs(db *gorm.DB, estateID string) ([]*model.Act, error) {
 	open, err := s.Find(db, Filter{EstateID: estateID, Status: model.DoubtOpen})
-	acts := make([]*model.Act, len(open))
-	for i, d := range open {
-		acts[i] = d.Latest()
-	}
-	return acts, err
+	return slicex.Map(open, func(d *Doubt) *model.Act { return d.Latest() }), err
 }

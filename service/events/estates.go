@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/committees"
 	"gongdi/service/complaints"
@@ -76,10 +77,7 @@ func (s *Services) labelConsequences() []endings.Consequence {
 }
 
 func moveRows(all []registry.EstateRows) endings.Consequence {
-	var tables []string
-	for _, rows := range all {
-		tables = append(tables, rows.Table)
-	}
+	tables := slicex.Map(all, func(rows registry.EstateRows) string { return rows.Table })
 	return registry.FollowEstate(strings.Join(tables, " "), func(r *endings.Run, m registry.Relocation) error {
 		var counts []string
 		for _, rows := range all {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -74,9 +75,7 @@ func MotionOf(m *model.Motion, events []model.MotionEvent, sealedAt time.Time) M
 	if m.PublishedAt != nil {
 		facts.PublishedAt = *m.PublishedAt
 	}
-	for _, i := range m.Items {
-		facts.Items = append(facts.Items, Item(i))
-	}
+	facts.Items = slicex.Map(m.Items, func(i model.Item) Item { return Item(i) })
 	for _, e := range events {
 		facts.Events = append(facts.Events, Event{Kind: string(e.Kind), At: e.At, Reason: e.Reason, Detail: e.Detail})
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/vote"
 )
 
@@ -100,10 +101,7 @@ func (c *check) checkLatePapers() {
 	}
 	m, voters := c.sealed.Motion, byVoter(c.ballots)
 	resting := map[string]map[string]bool{} // the voters that rely on each log entry
-	rolled := map[string]bool{}
-	for _, voter := range c.roll {
-		rolled[voter.Ref] = true
-	}
+	rolled := slicex.ToMap(c.roll, func(voter RollLine) (string, bool) { return voter.Ref, true })
 	for i := range c.ballots {
 		l, where := &c.ballots[i], lineName(ballotsFile, c.ballotAt[i])
 		if l.isEnteredLate(m) == (l.Receipt == "" && !l.Unlogged) || l.Receipt != "" && l.Unlogged {

@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 )
@@ -76,10 +77,7 @@ func questionsOf(m *model.Motion) (questions []Question) {
 	if m.IsPlain() {
 		return nil
 	}
-	for _, one := range m.Motions() {
-		questions = append(questions, questionOf(one))
-	}
-	return questions
+	return slicex.Map(m.Motions(), questionOf)
 }
 
 func questionOf(m *model.Motion) Question {
@@ -130,9 +128,7 @@ func (q Question) Terms() vote.Seats {
 
 func (q Question) form() vote.Question {
 	form := vote.Question{MotionID: q.ID, Seats: q.Seats}
-	for _, o := range q.Options {
-		form.Codes = append(form.Codes, o.Code)
-	}
+	form.Codes = slicex.Map(q.Options, func(o Option) string { return o.Code })
 	return form
 }
 
@@ -209,10 +205,7 @@ func countQuestion(q Question, t Tally, ballots []countedBallot) QuestionResult 
 // verdictOf returns a motion's overall result. For a yes-or-no motion it applies the rule to the tally; for a motion
 // with options it takes that count's result; for an owners' assembly (业主大会) it summarises its motions.
 func verdictOf(m Motion, rule vote.Rule, t Tally, questions []QuestionResult) vote.Result {
-	var verdicts []vote.Result
-	for _, q := range questions {
-		verdicts = append(verdicts, q.Result.VoteResult())
-	}
+	verdicts := slicex.Map(questions, func(q QuestionResult) vote.Result { return q.Result.VoteResult() })
 	switch {
 	case m.IsAssembly():
 		return vote.Summarise(rule.Attendance(t.Totals()), verdicts)

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -14,10 +15,7 @@ import (
 // voter's ballot. It then verifies each voter's sequence of versions.
 func (c *check) checkBallotLines() {
 	areas := c.areasOverTime()
-	offered := map[string]bool{}
-	for _, item := range c.sealed.Motion.Items {
-		offered[item.Code] = true
-	}
+	offered := slicex.ToMap(c.sealed.Motion.Items, func(item Item) (string, bool) { return item.Code, true })
 	for i := range c.ballots {
 		l, where := &c.ballots[i], lineName(ballotsFile, c.ballotAt[i])
 		if i > 0 && c.ballots[i-1].Compare(l.Version) > 0 {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/vote"
 )
 
@@ -47,10 +48,7 @@ func (q Question) isLawful() bool {
 // checkMarks verifies that each ballot version's answers fit the questions and their options. A paper ballot may also
 // be recorded as invalid, as a whole or on one question.
 func (c *check) checkMarks() {
-	var form []vote.Question
-	for _, q := range c.sealed.Motion.Questions {
-		form = append(form, q.form())
-	}
+	form := slicex.Map(c.sealed.Motion.Questions, func(q Question) vote.Question { return q.form() })
 	for i := range c.ballots {
 		if l := &c.ballots[i]; !marksFit(form, l.Version) {
 			c.found.addFinding("marks_wrong", lineName(ballotsFile, c.ballotAt[i]), "%s所选的议题或选项不合规定", voterOf(l))

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -103,11 +104,7 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 
 // reverseSides returns the given booking sides with debit and credit swapped, so that they cancel the originals.
 func reverseSides(of []bookingSide) []bookingSide {
-	out := make([]bookingSide, 0, len(of))
-	for _, one := range of {
-		out = append(out, bookingSide{one.account, one.credit, one.debit})
-	}
-	return out
+	return slicex.Map(of, func(one bookingSide) bookingSide { return bookingSide{one.account, one.credit, one.debit} })
 }
 
 // markReversed marks the voucher that the reversal v cancels as reversed (冲销) and returns it. The same paper voucher

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -194,12 +195,9 @@ AND kind IN ('receipt', 'refund') ORDER BY on_date, checked_at, id`
 
 // readBookedVouchers returns the booked receipts and refunds of the given pledges, by pledge id.
 func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Voucher, error) {
-	ids := make([]string, 0, len(of))
-	for i := range of {
-		ids = append(ids, of[i].ID)
-	}
+	ids := slicex.Map(of, func(p PledgeView) string { return p.ID })
 	rows, err := store.ScanByIDs[model.Voucher](db, "what came in for pledges", movedForPledges, ids)
-	return store.GroupBy(rows, func(v *model.Voucher) string { return v.PledgeID }), err
+	return slicex.GroupBy(rows, func(v model.Voucher) string { return v.PledgeID }), err
 }
 
 // certifiedShare returns the home's share of a lift's cost (分摊额) to print on a contribution certificate (出资证明). While a

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -250,9 +251,7 @@ func (a *LiftAccount) applyTotals(totals []liftTotal) {
 // bills. The contributors stay in the same order.
 func (a *LiftAccount) toBasis(unpaid quantity.Fen) settle.Account {
 	basis := settle.Account{Spent: a.spent, Unpaid: unpaid, InForce: a.agreed != nil}
-	for _, p := range a.parties {
-		basis.Parties = append(basis.Parties, p.Party)
-	}
+	basis.Parties = slicex.Map(a.parties, func(p *party) settle.Party { return p.Party })
 	return basis
 }
 

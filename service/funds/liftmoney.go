@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
@@ -55,10 +55,10 @@ func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (m
 	if err != nil {
 		return nil, err
 	}
-	pledges := store.GroupBy(standings, func(p *PledgeView) string { return p.PurposeID })
-	vouchers := store.GroupBy(r.vouchers, func(v *model.Voucher) string { return v.PurposeID })
-	totals := store.GroupBy(r.totals, func(t *liftTotal) string { return t.PurposeID })
-	settlements := store.GroupBy(r.settlements, func(row *model.LiftSettlement) string { return row.PlanID })
+	pledges := slicex.GroupBy(standings, func(p PledgeView) string { return p.PurposeID })
+	vouchers := slicex.GroupBy(r.vouchers, func(v model.Voucher) string { return v.PurposeID })
+	totals := slicex.GroupBy(r.totals, func(t liftTotal) string { return t.PurposeID })
+	settlements := slicex.GroupBy(r.settlements, func(row model.LiftSettlement) string { return row.PlanID })
 	byPlan := make(map[string]*LiftAccount, len(ids))
 	for _, id := range ids {
 		a := &LiftAccount{state: states[id], pledges: pledges[id], vouchers: vouchers[id]}

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -78,10 +79,7 @@ func (a *LiftAccount) notePayable(lines []SettledLine) {
 
 // sumLeaving returns the payer's refunds that await their second check.
 func (p *party) sumLeaving() (sum quantity.Fen) {
-	for _, h := range p.holdings {
-		sum += min(h.pledge.Standing.Leaving[h.source], h.fen)
-	}
-	return sum
+	return slicex.Sum(p.holdings, func(h holding) quantity.Fen { return min(h.pledge.Standing.Leaving[h.source], h.fen) })
 }
 
 // claimWithoutSettlement sets each payer's claim, the refund owed to them (应退), for a lift that has no valid final

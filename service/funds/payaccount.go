@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -41,19 +42,12 @@ var (
 
 // accountsOf returns the bank accounts into which the given pledges are paid, by purpose id.
 func accountsOf(tx *gorm.DB, rows []model.Pledge) (map[string]model.PayAccount, error) {
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].PurposeID)
-	}
+	ids := slicex.Map(rows, func(p model.Pledge) string { return p.PurposeID })
 	var ledgers []model.Ledger
 	if err := tx.Raw(accounts, ids).Scan(&ledgers).Error; err != nil {
 		return nil, fmt.Errorf("read where households pay: %w", err)
 	}
-	out := map[string]model.PayAccount{}
-	for _, l := range ledgers {
-		out[l.PurposeID] = l.PayAccount
-	}
-	return out, nil
+	return slicex.ToMap(ledgers, func(l model.Ledger) (string, model.PayAccount) { return l.PurposeID, l.PayAccount }), nil
 }
 
 // PayAccountOf returns the bank account (收款账户) into which households pay for a lift or estate. The account is empty

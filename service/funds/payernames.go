@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -51,10 +52,7 @@ func (s *Service) nameHolders(db *gorm.DB, all []PledgeView) error {
 // NamePayers returns, by voucher id, the people who paid each household receipt or received each household refund.
 func (s *Service) NamePayers(ctx context.Context, vouchers []model.Voucher) (map[string]*PayerNames, error) {
 	db := s.DB.Read(ctx)
-	ids := make([]string, len(vouchers))
-	for i := range vouchers {
-		ids[i] = vouchers[i].PledgeID
-	}
+	ids := slicex.Map(vouchers, func(v model.Voucher) string { return v.PledgeID })
 	pledges, err := findPledges(db, "id IN ? AND property_id <> ''", ids)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -63,11 +64,7 @@ func (s *Service) readHousehold(tx *gorm.DB, propertyID string) (*household, err
 }
 
 func pledgeRows(all []PledgeView) []model.Pledge {
-	rows := make([]model.Pledge, len(all))
-	for i := range all {
-		rows[i] = all[i].Pledge
-	}
-	return rows
+	return slicex.Map(all, func(p PledgeView) model.Pledge { return p.Pledge })
 }
 
 func (h *household) owners() model.Payer { return model.NewPayer(h.Owners()...) }

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -60,10 +61,7 @@ type PledgeView struct {
 }
 
 func sumParts(parts []model.PledgePart) (sum quantity.Fen) {
-	for _, part := range parts {
-		sum += part.Amount
-	}
-	return sum
+	return slicex.Sum(parts, func(part model.PledgePart) quantity.Fen { return part.Amount })
 }
 
 // author identifies who makes a pledge: a resident, or a member of staff on somebody's behalf.

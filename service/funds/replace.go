@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -41,10 +42,7 @@ func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].ID)
-	}
+	ids := slicex.Map(rows, func(e earlierPledge) string { return e.ID })
 	parts, err := partsOf(tx, ids)
 	if err != nil {
 		return nil, err
@@ -98,10 +96,7 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 		return false, err
 	}
 	lift := row.PurposeType == model.ForLift
-	kinds := map[string]model.OfferKind{}
-	for i := range all {
-		kinds[all[i].ID] = all[i].Offer
-	}
+	kinds := slicex.ToMap(all, func(e earlierPledge) (string, model.OfferKind) { return e.ID, e.Offer })
 	stays := func(p model.PledgePart) bool { return !lift && !replacesPart(row, parts, p, kinds[p.PledgeID]) }
 	if !lift {
 		all = slices.DeleteFunc(all, func(old earlierPledge) bool {

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -274,7 +275,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
 	const query = "SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source"
 	rows, err := store.ScanByIDs[model.PledgePart](tx, "the parts of pledges", query, ids)
-	return store.GroupBy(rows, func(part *model.PledgePart) string { return part.PledgeID }), err
+	return slicex.GroupBy(rows, func(part model.PledgePart) string { return part.PledgeID }), err
 }
 
 func (s *Service) readPledgeState(tx *gorm.DB, p *model.Pledge) (*PledgeView, *planState, error) {
@@ -317,10 +318,7 @@ func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[str
 // each lift plan by plan id, and missing entries are added to it.
 func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
 	states map[string]*planState) ([]PledgeView, error) {
-	ids := make([]string, 0, len(rows))
-	for _, r := range rows {
-		ids = append(ids, r.ID)
-	}
+	ids := slicex.Map(rows, func(r model.Pledge) string { return r.ID })
 	parts, err := partsOf(tx, ids)
 	if err != nil {
 		return nil, err

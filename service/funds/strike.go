@@ -6,7 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/funds/dues"
 	"gongdi/service/support/endings"
@@ -92,7 +92,7 @@ func (s *Service) OutdateSettlement(r *endings.Run, planID string) error {
 // the owner really pledged, signed or agreed to pay extra (补交).
 func (s *Service) dropDoubted(tx *gorm.DB, pledges []PledgeView) ([]PledgeView, error) {
 	var acts []*model.Act
-	for estateID := range store.GroupBy(pledges, func(p *PledgeView) string { return p.EstateID }) {
+	for estateID := range slicex.GroupBy(pledges, func(p PledgeView) string { return p.EstateID }) {
 		ofEstate, err := s.ListDoubtedActs(tx, estateID)
 		if err != nil {
 			return nil, err

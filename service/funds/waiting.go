@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -68,10 +69,7 @@ func (s *Service) ListUncheckedVouchers(ctx context.Context, caller model.Caller
 	if err != nil || len(rows) == 0 {
 		return nil, total, err
 	}
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].ID)
-	}
+	ids := slicex.Map(rows, func(w WaitingVoucher) string { return w.ID })
 	scans, err := files.IDsOf(db, FilesOf("").Type, ids)
 	if err != nil {
 		return nil, 0, err

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -143,10 +144,7 @@ func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
 // refunds owed to payers the remaining money would cover. If the bills left unpaid by the lift's settlement (结算) come
 // to more than that amount, they are normally deducted instead.
 func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
-	var claims quantity.Fen
-	for i := range a.pledges {
-		claims += a.pledges[i].Standing.Refund.Claim
-	}
+	claims := slicex.Sum(a.pledges, func(p PledgeView) quantity.Fen { return p.Standing.Refund.Claim })
 	var overpaid quantity.Fen // It goes back before any bill is paid.
 	for _, p := range a.parties {
 		overpaid += p.overpaid()

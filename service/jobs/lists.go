@@ -5,6 +5,7 @@ import (
 	"io"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/registry"
@@ -105,10 +106,7 @@ func (s *Service) exportVoters(ctx context.Context, j Job,
 
 // JoinHomes returns the labels of a voter's homes as one text.
 func JoinHomes(d doors.Door) string {
-	labels := make([]string, 0, len(d.Properties))
-	for _, p := range d.Properties {
-		labels = append(labels, p.Label)
-	}
+	labels := slicex.Map(d.Properties, func(p model.RollProperty) string { return p.Label })
 	return strings.Join(labels, "、")
 }
 

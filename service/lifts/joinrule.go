@@ -5,6 +5,7 @@ import (
 	"reflect"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -193,10 +194,7 @@ func householdIn(t *model.LiftTerms, id string) *model.LiftHousehold {
 // apportionBy divides an amount among homes in proportion to their shares of a lift's cost. The result is keyed by home
 // id.
 func apportionBy(amount quantity.Fen, shares []model.LiftShare) (map[string]quantity.Fen, error) {
-	weights := make([]int64, len(shares))
-	for i, s := range shares {
-		weights[i] = int64(s.Fen)
-	}
+	weights := slicex.Map(shares, func(s model.LiftShare) int64 { return int64(s.Fen) })
 	parts, err := share.Apportion(amount, weights)
 	out := map[string]quantity.Fen{}
 	for i, part := range parts {

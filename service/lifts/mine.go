@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strconv"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/share"
 	"gongdi/service/registry"
@@ -22,9 +23,7 @@ type OwnShare struct {
 // pay under each of the stairwell's open plans, and also under p if p has been withdrawn. For a tenant, the home's
 // shares are left out.
 func MyShare(p *Plan, open []VotedState, t *registry.BoundHome) (of *OwnShare, variants []OwnShare) {
-	for _, variant := range open {
-		variants = append(variants, *ownShare(variant.Plan, t))
-	}
+	variants = slicex.Map(open, func(variant VotedState) OwnShare { return *ownShare(variant.Plan, t) })
 	of = ownShare(p, t)
 	if p.Plan.Stage != model.LiftOpen {
 		variants = append(variants, *of)

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/registry"
@@ -88,10 +89,7 @@ func ListConcernsOf(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error) {
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(plans))
-	for i := range plans {
-		ids[i] = plans[i].ID
-	}
+	ids := slicex.Map(plans, func(l model.LiftPlan) string { return l.ID })
 	return complaints.ListConcerns(db, ids)
 }
 

@@ -14,6 +14,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -118,11 +119,7 @@ func sameShare(a, b model.LiftShare) bool {
 }
 
 func namesOf(items []model.CostItem) []string {
-	var names []string
-	for _, item := range items {
-		names = append(names, item.Name)
-	}
-	return names
+	return slicex.Map(items, func(item model.CostItem) string { return item.Name })
 }
 
 // correctWording stores a corrected title and cost item names alongside a plan version. The version's signed terms and

@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/outside"
@@ -59,10 +60,7 @@ func (s *Service) ReadStates(tx *gorm.DB, rows []model.LiftPlan) ([]VotedState, 
 	for _, own := range shares {
 		plans[own.PlanID].Shares = append(plans[own.PlanID].Shares, own)
 	}
-	signed := map[string][]model.LiftSignature{}
-	for _, row := range signatures {
-		signed[row.PlanID] = append(signed[row.PlanID], row)
-	}
+	signed := slicex.GroupBy(signatures, func(row model.LiftSignature) string { return row.PlanID })
 	votes, err := voting.ReadDecisions(tx, s.Key, &s.opened, motionIDs)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -72,10 +73,7 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 			return nil, err
 		}
 	}
-	ids := make([]string, 0, len(model.Steps))
-	for _, rule := range model.Steps {
-		ids = append(ids, StepFiles(p.ID, rule.Code).ID)
-	}
+	ids := slicex.Map(model.Steps, func(rule model.StepRule) string { return StepFiles(p.ID, rule.Code).ID })
 	papers, err := files.ListOf(tx, StepFiles("", "").Type, ids)
 	if err != nil {
 		return nil, err

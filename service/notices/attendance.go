@@ -13,6 +13,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -94,10 +95,7 @@ func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *mo
 		case now.Before(m.SignInFrom()):
 			return ErrMeetingNotBegun
 		}
-		var ids []string
-		for _, line := range signed {
-			ids = append(ids, line.PropertyID)
-		}
+		ids := slicex.Map(signed, func(line Signature) string { return line.PropertyID })
 		var known []string
 		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND " + registry.InAudience[m.AudienceType]
 		if err := tx.Raw(query, ids, m.AudienceID).Scan(&known).Error; err != nil {

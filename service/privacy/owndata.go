@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model/quantity"
@@ -302,10 +303,7 @@ func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]a
 func (s *Service) hashOwnNumbers(ctx context.Context, residentID string) (hashes []string, _ error) {
 	owners, sender := registry.Service{Vault: s.Vault, Clock: s.Clock}, sms.Service{Vault: s.Vault}
 	numbers, err := owners.ListOwnNumbers(s.DB.Read(ctx), residentID)
-	for _, n := range numbers {
-		hashes = append(hashes, sender.HashNumber(n.Phone))
-	}
-	return hashes, err
+	return slicex.Map(numbers, func(n registry.Number) string { return sender.HashNumber(n.Phone) }), err
 }
 
 func (s *Service) decryptFields(row map[string]any, sealed map[string]vault.Field) error {

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -89,10 +90,7 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 }
 
 func addPapers(db *gorm.DB, asked []DecryptedRequest) error {
-	ids := make([]string, len(asked))
-	for i := range asked {
-		ids[i] = asked[i].ID
-	}
+	ids := slicex.Map(asked, func(d DecryptedRequest) string { return d.ID })
 	papers, err := files.IDsOf(db, requestPapers("").Type, ids)
 	for i := range asked {
 		asked[i].Papers = append(asked[i].Papers, papers[asked[i].ID]...)

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -236,17 +237,13 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 				IsBooked: isBooked})
 		}
 	}
-	for _, one := range papers {
-		p.Papers = append(p.Papers, one.Title)
-	}
+	p.Papers = slicex.Map(papers, func(one Paper) string { return one.Title })
 	for _, d := range v.Steps {
 		if d.PassReason == "" {
 			continue
 		}
 		word := document.CountyWaiver{Step: project.StepNames[d.Step], On: quantity.DateOf(d.DoneAt), Reason: d.PassReason}
-		for _, gap := range d.Lacked {
-			word.Lacked = append(word.Lacked, gap.Message)
-		}
+		word.Lacked = slicex.Map(d.Lacked, func(gap project.Gap) string { return gap.Message })
 		p.CountyWords = append(p.CountyWords, word)
 	}
 	return p, nil

@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/project"
@@ -259,7 +260,7 @@ func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *mo
 }
 
 func (s *Service) recordFinding(tx *gorm.DB, caller model.Caller, e *model.Estate, f NewFinding, at string) error {
-	aspects := fault.CodesOf(project.Rules, func(r project.Rule) project.Aspect { return r.Aspect })
+	aspects := slicex.Map(project.Rules, func(r project.Rule) project.Aspect { return r.Aspect })
 	aspects = slices.DeleteFunc(aspects, func(a project.Aspect) bool { return a == project.BuiltBefore })
 	switch {
 	case !slices.Contains(aspects, f.Aspect):

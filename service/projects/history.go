@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/support/corrections"
@@ -54,10 +55,7 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	values.Add("opinion", "验收意见", v.Opinion)
 	values.Add("reported_on", "验收上报日期", v.ReportedOn)
 	values.Add("receiver", "接收单位", v.Receiver)
-	var departments []string
-	for _, d := range v.Departments {
-		departments = append(departments, d.Name)
-	}
+	departments := slicex.Map(v.Departments, func(d Department) string { return d.Name })
 	values.Add("departments", "参与部门", strings.Join(departments, "、"))
 	works := describeWorks(v)
 	for _, work := range describeWorks(other) {

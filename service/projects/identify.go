@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry/address"
@@ -164,9 +165,6 @@ func describeSimilar(similar []site) string {
 	if len(similar) == 0 {
 		return ""
 	}
-	var names []string
-	for _, p := range similar[:min(len(similar), 5)] {
-		names = append(names, "“"+p.Name+"”"+p.Community)
-	}
+	names := slicex.Map(similar[:min(len(similar), 5)], func(p site) string { return "“" + p.Name + "”" + p.Community })
 	return fmt.Sprintf("；名册中有 %d 个相近的，如%s。请照名册填写小区和社区", len(similar), strings.Join(names, "、"))
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -60,9 +61,5 @@ func (s *Service) ReadReportDays(ctx context.Context, areaCode string) (map[stri
 	if err := s.DB.Read(ctx).Raw(reportDays, access.Area(areaCode)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the progress reports of area %s: %w", areaCode, err)
 	}
-	days := make(map[string]quantity.Date, len(rows))
-	for i := range rows {
-		days[rows[i].ProjectID] = rows[i].OnDate
-	}
-	return days, nil
+	return slicex.ToMap(rows, func(p model.ProjectReport) (string, quantity.Date) { return p.ProjectID, p.OnDate }), nil
 }

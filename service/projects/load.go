@@ -14,6 +14,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
@@ -170,10 +171,7 @@ func (s *Service) newLoader(tx *gorm.DB, caller model.Caller, sheet *ledgerSheet
 		return nil, fmt.Errorf("read what a ledger names: %w", err)
 	}
 	for some := range slices.Chunk(places, 500) {
-		ids := make([]string, len(some))
-		for i := range some {
-			ids[i] = some[i].ID
-		}
+		ids := slicex.Map(some, func(s site) string { return s.ID })
 		sizes, err := registry.ReadSizes(tx, ids)
 		if err != nil {
 			return nil, err

@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/funds/dues"
@@ -21,7 +21,7 @@ func (r *records) readSchemes(tx *gorm.DB, estateIDs []string) error {
 	if err != nil {
 		return err
 	}
-	r.versions = store.GroupBy(versions, func(v *schemes.EstateVersion) string { return v.EstateID })
+	r.versions = slicex.GroupBy(versions, func(v schemes.EstateVersion) string { return v.EstateID })
 	var schemeIDs, payingIDs []string
 	for _, v := range versions {
 		if v.ScopeType == model.ScopeEstate && v.Version == 1 {

@@ -11,7 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/capacity"
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -142,15 +142,12 @@ func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
 	if len(views) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, len(views))
-	for i := range views {
-		ids[i] = views[i].ID
-	}
+	ids := slicex.Map(views, func(v View) string { return v.ID })
 	var marks []entryMark
 	if err := tx.Raw(entriesOfProjects, map[string]any{"ids": ids}).Scan(&marks).Error; err != nil {
 		return nil, fmt.Errorf("list what was entered on projects: %w", err)
 	}
-	return store.GroupBy(marks, func(m *entryMark) string { return m.ProjectID }), nil
+	return slicex.GroupBy(marks, func(m entryMark) string { return m.ProjectID }), nil
 }
 
 // newLedgerProgress returns a renewal project's progress as far as its entry in the project ledger (项目台账) shows it,

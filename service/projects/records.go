@@ -7,7 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -81,7 +81,7 @@ func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, 
 	if err != nil {
 		return err
 	}
-	r.candidates = store.GroupBy(judged, func(c *Candidate) string { return c.ID })
+	r.candidates = slicex.GroupBy(judged, func(c Candidate) string { return c.ID })
 	if err := r.readSchemes(tx, estateIDs); err != nil {
 		return err
 	}
@@ -99,9 +99,9 @@ func (r *records) readManagements(tx *gorm.DB, estateIDs []string) error {
 	if err := tx.Raw("SELECT * FROM estate_managements WHERE estate_id IN ?", estateIDs).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("read how estates are managed: %w", err)
 	}
-	r.managements = store.GroupBy(rows, func(m *model.EstateManagement) string { return m.EstateID })
+	r.managements = slicex.GroupBy(rows, func(m model.EstateManagement) string { return m.EstateID })
 	bodies, err := committees.ListBodies(tx, estateIDs...)
-	r.bodies = store.GroupBy(bodies, func(b *model.ResidentBody) string { return b.EstateID })
+	r.bodies = slicex.GroupBy(bodies, func(b model.ResidentBody) string { return b.EstateID })
 	return err
 }
 

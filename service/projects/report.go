@@ -8,6 +8,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -81,10 +82,7 @@ func (s *Service) Reports(ctx context.Context, projectID string, offset, limit i
 	if err != nil || len(rows) == 0 {
 		return nil, total, err
 	}
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].ID)
-	}
+	ids := slicex.Map(rows, func(p ProgressReport) string { return p.ID })
 	pictures, err := files.IDsOf(db, ReportPictures("").Type, ids)
 	for i := range rows {
 		rows[i].Files = pictures[rows[i].ID]
@@ -228,10 +226,7 @@ func (s *Service) Papers(ctx context.Context, caller model.Caller, projectID str
 		projectID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the papers of project %s: %w", projectID, err)
 	}
-	ids := make([]string, 0, len(rows))
-	for i := range rows {
-		ids = append(ids, rows[i].ID)
-	}
+	ids := slicex.Map(rows, func(p Paper) string { return p.ID })
 	pages, err := files.IDsOf(db, PaperPages("").Type, ids)
 	for i := range rows {
 		if rows[i].IsHiddenFrom(caller) {

@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -91,8 +91,8 @@ func (l *ledger) rewind(db *gorm.DB, values map[string]any, last quantity.Date) 
 	if err := db.Raw(zoneReadingsIn, values).Scan(&budgets).Error; err != nil {
 		return err
 	}
-	readingsOf := store.GroupBy(readings, func(r *model.ProjectReading) string { return r.ProjectID })
-	stepsOf := store.GroupBy(steps, func(s *progressStep) string { return s.ProjectID })
+	readingsOf := slicex.GroupBy(readings, func(r model.ProjectReading) string { return r.ProjectID })
+	stepsOf := slicex.GroupBy(steps, func(s progressStep) string { return s.ProjectID })
 	var lines []*ledgerLine
 	for _, line := range l.lines {
 		if line.rewind(readingsOf[line.ID], stepsOf[line.ID], last) {

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
 	"gongdi/model"
@@ -296,10 +297,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	if err != nil {
 		return err
 	}
-	estates := make([]string, 0, len(views))
-	for _, v := range views {
-		estates = append(estates, v.EstateID)
-	}
+	estates := slicex.Map(views, func(v View) string { return v.EstateID })
 	said, err := s.consentsOf(ctx, estates)
 	if err != nil {
 		return err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/project"
 )
@@ -71,10 +72,7 @@ func (s *Service) FindStages(ctx context.Context, views []View) (map[string]proj
 	if len(views) == 0 {
 		return stages, nil
 	}
-	estateIDs := make([]string, len(views))
-	for i := range views {
-		estateIDs[i] = views[i].EstateID
-	}
+	estateIDs := slicex.Map(views, func(v View) string { return v.EstateID })
 	slices.Sort(estateIDs)
 	records, _, err := s.readRecords(ctx, slices.Compact(estateIDs))
 	if err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -123,7 +123,7 @@ func readLedgerLines(db *gorm.DB, values map[string]any) (*ledger, error) {
 	if err := db.Raw(worksIn, values).Scan(&works).Error; err != nil {
 		return nil, err
 	}
-	worksOf := store.GroupBy(works, func(w *model.ProjectWork) string { return w.ProjectID })
+	worksOf := slicex.GroupBy(works, func(w model.ProjectWork) string { return w.ProjectID })
 	for _, line := range l.lines {
 		line.Works = listWorksDone(worksOf[line.ID])
 	}

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -208,10 +209,7 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 		return nil, err
 	}
 	for some := range slices.Chunk(views, 500) {
-		estates := make([]string, len(some))
-		for i := range some {
-			estates[i] = some[i].EstateID
-		}
+		estates := slicex.Map(some, func(v View) string { return v.EstateID })
 		facts, err := readEstateFacts(tx, estates)
 		if err != nil {
 			return nil, err
@@ -357,11 +355,7 @@ func datesOf(tx *gorm.DB, projectID string) (map[model.Milestone]model.ProjectDa
 	if err := tx.Raw("SELECT * FROM project_dates WHERE project_id = ?", projectID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the dates of project %s: %w", projectID, err)
 	}
-	out := map[model.Milestone]model.ProjectDate{}
-	for _, d := range rows {
-		out[d.Milestone] = d
-	}
-	return out, nil
+	return slicex.KeyBy(rows, func(d model.ProjectDate) model.Milestone { return d.Milestone }), nil
 }
 
 func stepsOf(tx *gorm.DB, projectID string) ([]model.ProjectStep, error) {

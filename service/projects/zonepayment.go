@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -185,10 +186,7 @@ GROUP BY street_code, zone ORDER BY street_code, zone`
 	if err := db.Raw(query, access.Area(areaCode)).Scan(&keys).Error; err != nil {
 		return nil, fmt.Errorf("list the zones of area %s: %w", areaCode, err)
 	}
-	var names []string
-	for _, key := range keys {
-		names = append(names, key.Zone)
-	}
+	names := slicex.Map(keys, func(key zoneKey) string { return key.Zone })
 	zones, err := readZones(db, names)
 	var listed []SharedZone
 	for _, key := range keys {

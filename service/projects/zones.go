@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -116,10 +117,7 @@ func (z zone) liesWithin(areaCode string) bool {
 }
 
 func addZones(tx *gorm.DB, views []View) error {
-	names := make([]string, len(views))
-	for i := range views {
-		names[i] = views[i].Zone
-	}
+	names := slicex.Map(views, func(v View) string { return v.Zone })
 	zones, err := readZones(tx, names)
 	for i := range views {
 		v := &views[i]

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -69,10 +70,7 @@ func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f Estate
 	if err != nil {
 		return nil, 0, err
 	}
-	ids := make([]string, len(estates))
-	for i := range estates {
-		ids[i] = estates[i].ID
-	}
+	ids := slicex.Map(estates, func(e Estate) string { return e.ID })
 	homes, err := SumHomes(db, ids)
 	for i, id := range ids {
 		estates[i].Homes, estates[i].Incomplete, estates[i].Area = homes[id].Homes, homes[id].Incomplete, homes[id].Area
@@ -155,11 +153,7 @@ func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
 	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up the homes of %d estates: %w", len(estateIDs), err)
 	}
-	byEstate := make(map[string]HomeSums, len(rows))
-	for _, r := range rows {
-		byEstate[r.EstateID] = r
-	}
-	return byEstate, nil
+	return slicex.KeyBy(rows, func(r HomeSums) string { return r.EstateID }), nil
 }
 
 // CountHomes returns the number of non-retired homes that the given estates have together.

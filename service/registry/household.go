@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -86,10 +87,7 @@ func ReadHouseholds(tx *gorm.DB, v *vault.Vault, homes []string, now time.Time) 
 		tx.Raw(accountsOfHomes, homes).Scan(&accounts).Error); err != nil {
 		return nil, fmt.Errorf("read the people of homes: %w", err)
 	}
-	changes := map[string][]model.PropertyChange{}
-	for _, c := range history {
-		changes[c.PropertyID] = append(changes[c.PropertyID], c)
-	}
+	changes := slicex.GroupBy(history, func(c model.PropertyChange) string { return c.PropertyID })
 	out := make(map[string]*Household, len(homes))
 	for _, id := range homes {
 		h := &Household{}

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -77,10 +78,7 @@ func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, err
 			unnamed = append(unnamed, i)
 		}
 	}
-	others := make([]Person, len(unnamed))
-	for n, i := range unnamed {
-		others[n] = after[i]
-	}
+	others := slicex.Map(unnamed, func(i int) Person { return after[i] })
 	for n, found := range MatchPeople(others, rest) {
 		was[unnamed[n]], after[unnamed[n]].ID = found, others[n].ID
 	}
@@ -167,9 +165,5 @@ func ReadOwners(tx *gorm.DB, propertyIDs []string) (map[string][]model.Owner, er
 	if err := tx.Raw(ownersByID, propertyIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read owners: %w", err)
 	}
-	owners := make(map[string][]model.Owner, len(propertyIDs))
-	for _, o := range rows {
-		owners[o.PropertyID] = append(owners[o.PropertyID], o)
-	}
-	return owners, nil
+	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), nil
 }

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -227,10 +228,7 @@ func (s *Service) Listing(ctx context.Context, caller model.Caller, h HomeFilter
 	if err != nil || len(rows) == 0 {
 		return nil, total, err
 	}
-	ids := make([]string, 0, len(rows))
-	for _, p := range rows {
-		ids = append(ids, p.ID)
-	}
+	ids := slicex.Map(rows, func(p Property) string { return p.ID })
 	var owners []struct {
 		PropertyID, NameMasked string
 		HasAddress, Wrong      bool

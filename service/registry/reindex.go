@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -61,10 +62,7 @@ func (p Person) needsExpansion() bool {
 }
 
 func (s *Service) reindexHomesOf(ctx context.Context, tx *gorm.DB, outdated []model.Owner) error {
-	var ids []string
-	for _, o := range outdated {
-		ids = append(ids, o.PropertyID)
-	}
+	ids := slicex.Map(outdated, func(o model.Owner) string { return o.PropertyID })
 	if err := s.DB.LockRows(tx, "properties", "id IN ?", ids); err != nil {
 		return err
 	}

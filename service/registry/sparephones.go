@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	rule "gongdi/model/rule/roster"
 )
@@ -73,10 +74,7 @@ func (h *HomeState) DropSellersPhones(before HomeState) {
 
 // MaskedSparePhones returns the home's spare phone numbers, masked for display.
 func (h HomeState) MaskedSparePhones() (masked []string) {
-	for _, phone := range h.SparePhones {
-		masked = append(masked, rule.MaskPhone(phone))
-	}
-	return masked
+	return slicex.Map(h.SparePhones, rule.MaskPhone)
 }
 
 // editSparePhones returns the stored spare phone numbers without the removed ones, followed by the added ones.

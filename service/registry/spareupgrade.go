@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -51,10 +52,7 @@ func (s *Service) moveSparePhonesOf(ctx context.Context, tx *gorm.DB, ids []stri
 	if err := tx.Raw(statesToUpgrade, ids).Scan(&rows).Error; err != nil {
 		return err
 	}
-	changes := map[string][]model.PropertyChange{}
-	for _, row := range rows {
-		changes[row.PropertyID] = append(changes[row.PropertyID], row)
-	}
+	changes := slicex.GroupBy(rows, func(row model.PropertyChange) string { return row.PropertyID })
 	for _, p := range homes {
 		rewritten, err := s.splitRemarks(&p, changes[p.ID])
 		if err != nil { // one damaged home must not keep the server from starting

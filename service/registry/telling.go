@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/service/support/messages"
 )
 
@@ -16,10 +17,7 @@ func SendToOwners(tx *gorm.DB, propertyID string, n messages.Notification, now t
 	if err != nil {
 		return err
 	}
-	residents := make([]string, len(owners))
-	for i, o := range owners {
-		residents[i] = o.ResidentID
-	}
+	residents := slicex.Map(owners, func(o BoundOwner) string { return o.ResidentID })
 	return messages.Send(tx, slices.Compact(residents), n, now)
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/title"
@@ -129,7 +129,7 @@ func (s *Service) CompleteTitles(db *gorm.DB, t OwnershipHistories, homes []stri
 		h := t.Of(heir.PropertyID)
 		h.Testators = append(h.Testators, heir.OwnerID)
 	}
-	byHome := store.GroupBy(bindings, func(b *model.Binding) string { return b.PropertyID })
+	byHome := slicex.GroupBy(bindings, func(b model.Binding) string { return b.PropertyID })
 	for _, home := range homes {
 		s.addBindings(t.Of(home), byHome[home])
 	}

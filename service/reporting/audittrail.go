@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -135,10 +136,7 @@ WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`,
 	if err != nil {
 		return nil, fmt.Errorf("list the audit log's accounts: %w", err)
 	}
-	ids := make([]string, len(actors))
-	for i, a := range actors {
-		ids[i] = a.ID
-	}
+	ids := slicex.Map(actors, func(a AuditActor) string { return a.ID })
 	names, err := t.Identity.Names(ctx, ids)
 	for i := range actors {
 		actors[i].Name = names[actors[i].ID]
@@ -176,10 +174,7 @@ func (t *AuditTrail) Export(ctx context.Context, auditor model.Caller, f AuditFi
 	if err != nil {
 		return err
 	}
-	names := map[string]string{}
-	for _, a := range actors {
-		names[a.ID] = a.Name
-	}
+	names := slicex.ToMap(actors, func(a AuditActor) (string, string) { return a.ID, a.Name })
 	from, err := t.Identity.Maker(ctx, auditor)
 	if err != nil {
 		return err

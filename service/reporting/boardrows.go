@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongdi/internal/capacity"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
@@ -76,19 +77,11 @@ func (s *Service) addPageDetails(ctx context.Context, caller model.Caller, area 
 }
 
 func indexByEstate(rows []*BoardRow) map[string]*BoardRow {
-	byID := make(map[string]*BoardRow, len(rows))
-	for _, row := range rows {
-		byID[row.EstateID] = row
-	}
-	return byID
+	return slicex.KeyBy(rows, func(row *BoardRow) string { return row.EstateID })
 }
 
 func listEstateIDs(rows []*BoardRow) []string {
-	ids := make([]string, len(rows))
-	for i, row := range rows {
-		ids[i] = row.EstateID
-	}
-	return ids
+	return slicex.Map(rows, func(row *BoardRow) string { return row.EstateID })
 }
 
 func (s *Service) addEstateWays(ctx context.Context, caller model.Caller, rows []*BoardRow) error {

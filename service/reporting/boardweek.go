@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -56,7 +56,7 @@ func (s *Service) readWeek(ctx context.Context, area string) (*week, error) {
 	for estateID, n := range answered {
 		all = append(all, weekSum{ID: estateID, Kind: "answered", Amount: n})
 	}
-	return &week{from: from, sums: store.GroupBy(all, func(sum *weekSum) string { return sum.ID })}, nil
+	return &week{from: from, sums: slicex.GroupBy(all, func(sum weekSum) string { return sum.ID })}, nil
 }
 
 func (w *week) sumOf(id, kind string) int64 {

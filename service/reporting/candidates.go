@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/projects"
@@ -34,10 +35,7 @@ func (s *Service) Candidates(ctx context.Context, caller model.Caller, only proj
 	for _, rank := range slices.SortedFunc(maps.Keys(byRank), projects.Rank.Compare) {
 		ranked = append(ranked, byRank[rank]...)
 	}
-	var ids []string
-	for _, f := range ranked[min(offset, total):min(offset+limit, total)] {
-		ids = append(ids, f.subject.ID)
-	}
+	ids := slicex.Map(ranked[min(offset, total):min(offset+limit, total)], func(f *figures) string { return f.subject.ID })
 	rows, err := s.Projects.Candidates(ctx, ids)
 	if err != nil {
 		return nil, 0, err

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -65,7 +65,7 @@ func (s *Service) readCountySheet(ctx context.Context, caller model.Caller, f Bo
 		return nil, err
 	}
 	c.investment = &investmentColumns{zoneRows: map[[2]string]int{},
-		planned: store.GroupBy(planned, func(p *projects.PlannedProject) string { return p.EstateID })}
+		planned: slicex.GroupBy(planned, func(p projects.PlannedProject) string { return p.EstateID })}
 	if c.reportDays, err = s.Projects.ReadReportDays(ctx, f.Area.Code); err != nil {
 		return nil, err
 	}

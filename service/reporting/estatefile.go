@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -244,10 +245,7 @@ func fileName(title string) string {
 }
 
 func (s *Service) newReportPart(ctx context.Context, l list, estate string) (part document.ReportPart, err error) {
-	names := make([]string, 0, len(l.columns))
-	for _, c := range l.columns {
-		names = append(names, c.head)
-	}
+	names := slicex.Map(l.columns, func(c listColumn) string { return c.head })
 	part = document.ReportPart{Title: l.title, Heads: workHeads(names...)}
 	rows, err := s.DB.Read(ctx).Raw(l.query, map[string]any{"estate": estate}).Rows()
 	if err != nil {

@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/figurelog"
@@ -39,11 +40,7 @@ func (f *figures) hasExpired(now time.Time, criteria string) bool {
 }
 
 func subjectsOf(all []*figures) []figurelog.Subject {
-	subjects := make([]figurelog.Subject, len(all))
-	for i, f := range all {
-		subjects[i] = f.subject
-	}
-	return subjects
+	return slicex.Map(all, func(f *figures) figurelog.Subject { return f.subject })
 }
 
 var allKinds = []figurelog.Kind{figurelog.Motion, figurelog.Estate, figurelog.Cases, figurelog.Purpose}

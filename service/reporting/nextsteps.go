@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
@@ -44,10 +45,7 @@ func (s *Service) addNextSteps(ctx context.Context, caller model.Caller, t *Toda
 	if err := s.DB.Read(ctx).Raw(estatesUnderWay, values).Scan(&estates).Error; err != nil {
 		return fmt.Errorf("find the estates under way: %w", err)
 	}
-	ids := make([]string, len(estates))
-	for i, e := range estates {
-		ids[i] = e.ID
-	}
+	ids := slicex.Map(estates, func(e Estate) string { return e.ID })
 	ways, err := s.Projects.FindWays(ctx, ids)
 	if err != nil {
 		return err

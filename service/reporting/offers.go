@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/slicex"
 	"gongdi/service/funds"
 	"gongdi/service/support/access"
 )
@@ -20,10 +21,7 @@ func (s *Service) addWaitingOffers(ctx context.Context, area string, rows []*Boa
 	if err != nil {
 		return fmt.Errorf("count the offers that wait in area %s: %w", area, err)
 	}
-	counts := map[string]int64{}
-	for _, place := range places {
-		counts[place.EstateID] = place.Count
-	}
+	counts := slicex.ToMap(places, func(place Waiting) (string, int64) { return place.EstateID, place.Count })
 	for _, row := range rows {
 		row.WaitingOffers = counts[row.EstateID]
 	}

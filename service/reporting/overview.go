@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -340,10 +341,7 @@ func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
 // finalised (封存) motions that did not pass. A finalised motion is left out if a later finalised one has the same key in
 // the field Question. It is also left out while its estate has any open motion.
 func notYetPassed(open, sealed []*motionFigures) []*motionFigures {
-	voting := make(map[string]bool, len(open))
-	for _, m := range open {
-		voting[m.EstateID] = true
-	}
+	voting := slicex.ToMap(open, func(m *motionFigures) (string, bool) { return m.EstateID, true })
 	failed := map[string][]*motionFigures{}
 	for _, m := range sealed {
 		if m.Outcome != string(vote.Passed) && !voting[m.EstateID] {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -133,7 +134,7 @@ func (s *Service) countStock(ctx context.Context, area string, all []*figures, t
 	if err != nil {
 		return nil, err
 	}
-	courses := store.GroupBy(tally.courses, func(c *projects.Course) string { return c.EstateID })
+	courses := slicex.GroupBy(tally.courses, func(c projects.Course) string { return c.EstateID })
 	byArea := map[string]stockRow{}
 	for _, f := range all {
 		verdict, isCounted := verdicts[f.subject.ID]

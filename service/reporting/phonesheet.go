@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
@@ -65,10 +66,7 @@ func (s *Service) PrintPhoneSheet(ctx context.Context, caller model.Caller, at *
 func (s *Service) listPhoneLines(db *gorm.DB, homes []unboundHome) (stairwells []document.PhoneStairwell, _ error) {
 	positions := map[string]int{}
 	for some := range slices.Chunk(homes, registry.BatchSize) {
-		ids := make([]string, len(some))
-		for i, h := range some {
-			ids[i] = h.ID
-		}
+		ids := slicex.Map(some, func(h unboundHome) string { return h.ID })
 		owners, err := s.Registry.ReadLivingPeople(db, ids)
 		if err != nil {
 			return nil, err

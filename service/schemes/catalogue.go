@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/audit"
@@ -94,7 +95,7 @@ func (s *Service) SetContent(ctx context.Context, caller model.Caller, c model.S
 		if err != nil {
 			return err
 		}
-		codes := fault.CodesOf(classes, func(k model.SchemeClass) string { return k.Code })
+		codes := slicex.Map(classes, func(k model.SchemeClass) string { return k.Code })
 		if !slices.Contains(codes, c.ClassCode) {
 			return fault.UnknownCode("body.class", "没有这个类别", codes)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
@@ -98,10 +99,7 @@ type OpenContent struct {
 // Words returns the warning as Chinese text for display.
 func (w *Warning) Words() string {
 	words := map[scheme.Cause]string{scheme.NotAssessed: "未摸底", scheme.IsDeferred: "暂缓", scheme.WithoutMoney: "未安排资金"}
-	open := make([]string, len(w.Open))
-	for i, o := range w.Open {
-		open[i] = o.Name + "（" + words[o.Cause] + "）"
-	}
+	open := slicex.Map(w.Open, func(o OpenContent) string { return o.Name + "（" + words[o.Cause] + "）" })
 	text := "提升类内容（" + strings.Join(w.Early, "、") + "）已安排资金，而下列房屋安全、地下管线内容尚未落实：" + strings.Join(open, "、")
 	text += "。应当先地下后地上，先解决房屋安全、后考虑功能提升"
 	if w.Policy == model.DefaultPolicy { // Only the default policy is known to contain this rule.
@@ -139,12 +137,8 @@ func (s *Service) WarningOn(ctx context.Context, v *Version) (*Warning, error) {
 		return nil, err
 	}
 	w := &Warning{Policy: profile.Policy}
-	for _, code := range found.Early {
-		w.Early = append(w.Early, names[code])
-	}
-	for _, o := range found.Open {
-		w.Open = append(w.Open, OpenContent{o.Code, names[o.Code], o.Cause})
-	}
+	w.Early = slicex.Map(found.Early, func(code string) string { return names[code] })
+	w.Open = slicex.Map(found.Open, func(o scheme.Open) OpenContent { return OpenContent{o.Code, names[o.Code], o.Cause} })
 	return w, nil
 }
 

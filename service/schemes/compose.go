@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
@@ -64,10 +65,7 @@ func listAllowedLines(tx *gorm.DB, area string, before []model.SchemeLine) (map[
 	if err != nil {
 		return nil, err
 	}
-	out := map[string]model.SchemeLine{}
-	for _, l := range before {
-		out[l.Code] = l
-	}
+	out := slicex.KeyBy(before, func(l model.SchemeLine) string { return l.Code })
 	for _, c := range contents {
 		if !c.Retired {
 			out[c.Code] = model.SchemeLine{Code: c.Code, Position: c.Position, Part: c.Part, ClassCode: c.ClassCode,

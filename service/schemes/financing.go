@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -115,10 +116,7 @@ func (v *Version) DescribeFinancing() string {
 	} else if f.Residents > 0 {
 		own = "居民需要出资，每户多少还没有算出。"
 	}
-	var sums []string
-	for _, sum := range f.Sources {
-		sums = append(sums, sourceWords(sum.Source)+sum.Amount.Words())
-	}
+	sums := slicex.Map(f.Sources, func(sum SourceSum) string { return sourceWords(sum.Source) + sum.Amount.Words() })
 	if gap := v.As.Estimate - v.As.Funds; gap > 0 {
 		sums = append(sums, "另有"+gap.Words()+"尚无来源")
 	} else if gap == 0 && len(sums) == 1 {

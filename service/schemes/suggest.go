@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -69,9 +70,7 @@ func (s *Service) Suggest(ctx context.Context, caller model.Caller, kind model.S
 // for it. Safety and underground works are suggested even without a wish or complaint.
 func newProposal(c Content, part surveys.WishPart, cases map[string]int64) *Proposal {
 	p := &Proposal{Content: c}
-	for _, category := range strings.Fields(c.Categories) {
-		p.Cases += cases[category]
-	}
+	p.Cases = slicex.Sum(strings.Fields(c.Categories), func(category string) int64 { return cases[category] })
 	at := slices.IndexFunc(part.Wishes, func(w opinion.Wish) bool { return w.Code == c.Code })
 	if at >= 0 && !part.Hidden {
 		p.Wish = &part.Wishes[at]

@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
@@ -150,10 +150,7 @@ func (s *Service) addEstatesAndTallies(tx *gorm.DB, estateIDs []string, asked, c
 
 // groupByEstate returns, for each estate in estateIDs, those of the surveys in asked that cover it.
 func groupByEstate(estateIDs []string, asked []*askedSurvey) map[string][]EstateSurvey {
-	out := make(map[string][]EstateSurvey, len(estateIDs))
-	for _, id := range estateIDs {
-		out[id] = nil
-	}
+	out := slicex.ToMap(estateIDs, func(id string) (string, []EstateSurvey) { return id, nil })
 	for _, a := range asked {
 		for i, e := range a.describeEstates() {
 			id := a.estates[i].EstateID
@@ -244,7 +241,7 @@ func addEstatesOfWide(tx *gorm.DB, asked []*askedSurvey, estateIDs []string) err
 	if err := tx.Raw(estatesOfSurveys, args).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("count the homes of surveys by estate: %w", err)
 	}
-	bySurvey := store.GroupBy(rows, func(e *askedEstate) string { return e.SurveyID })
+	bySurvey := slicex.GroupBy(rows, func(e askedEstate) string { return e.SurveyID })
 	for _, a := range asked {
 		for _, e := range bySurvey[a.ID] {
 			if e.Homes > 0 || a.Stage == model.SurveyDraft && strings.HasPrefix(e.AreaCode, a.AudienceID) {

@@ -3,6 +3,7 @@ package surveys
 import (
 	"cmp"
 	"context"
+	_ "embed" // the templates
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,10 +11,9 @@ import (
 	"slices"
 	"strings"
 
-	_ "embed" // the templates
-
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -60,10 +60,7 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 		out.Unit += "，匿名"
 	}
 	out.Earlier = earlierRound(earlier)
-	questions := make([]opinion.Question, len(r.Questions))
-	for i, f := range r.Questions {
-		questions[i] = *f.Question
-	}
+	questions := slicex.Map(r.Questions, func(f opinion.Figure) opinion.Question { return *f.Question })
 	for i, f := range r.Questions {
 		q := document.SurveyQuestion{Code: f.Question.Code, Type: typeWord(f.Question), Label: f.Question.Title(),
 			Matrix: f.Question.Matrix, Row: f.Question.Label, Inline: f.Question.Inline,

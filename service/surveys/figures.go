@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -250,10 +251,7 @@ const talliesByID = "SELECT * FROM survey_tallies WHERE id IN ?"
 // readTallies returns a survey's stored answer counts for the given groups of respondents. Each key in parts names all
 // respondents or one subgroup, such as a building.
 func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
-	ids := make([]string, 0, len(parts))
-	for _, part := range parts {
-		ids = append(ids, k.tallyID(part))
-	}
+	ids := slicex.Map(parts, func(part string) string { return k.tallyID(part) })
 	return s.queryTallies(db, k, talliesByID, ids)
 }
 

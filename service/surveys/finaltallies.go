@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -50,10 +51,7 @@ func (s *Service) addFinalTallies(tx *gorm.DB, closed []*askedSurvey) error {
 // tallies.
 func listBehind(db *gorm.DB) (ids []string, _ error) {
 	changed, err := figurelog.ListSubjects(db, figurelog.Survey)
-	for _, subject := range changed {
-		ids = append(ids, subject.ID)
-	}
-	return ids, err
+	return slicex.Map(changed, func(subject figurelog.Subject) string { return subject.ID }), err
 }
 
 // mostTalliesAtOnce is the maximum number of tally IDs in one query. It is below SQLite's limit on arguments.

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -125,11 +126,7 @@ func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRe
 	if err := db.Raw(query, surveyID, home, home).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the decided remarks of survey %s: %w", surveyID, err)
 	}
-	outcomes := map[string]model.SurveyRemark{}
-	for _, row := range rows {
-		outcomes[row.ID] = row
-	}
-	return outcomes, nil
+	return slicex.KeyBy(rows, func(row model.SurveyRemark) string { return row.ID }), nil
 }
 
 // settleRemark stores staff's decision on the survey remark r: the case filed for it, or that it reports no real danger

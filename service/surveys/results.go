@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
@@ -255,10 +256,7 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, parts ma
 	for _, b := range bases {
 		out = append(out, Slice{Key: b.Slice, Label: cmp.Or(sliceWords[b.Label], b.Label), Base: b.Base, around: b.Around})
 	}
-	there := make(map[string]bool, len(out))
-	for _, known := range out {
-		there[known.Key] = true
-	}
+	there := slicex.ToMap(out, func(known Slice) (string, bool) { return known.Key, true })
 	for key := range parts {
 		if !there[key] {
 			out = append(out, Slice{Key: key, Label: cmp.Or(sliceWords[key], key)})

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -55,10 +56,7 @@ const buildingNames = `SELECT b.id, CONCAT(e.name, b.label) AS label FROM buildi
 JOIN estates e ON e.id = b.estate_id WHERE b.id IN ?`
 
 func (s *Service) nameBuildings(ctx context.Context, answers []TextAnswer) error {
-	ids := make([]string, len(answers))
-	for i, a := range answers {
-		ids[i] = a.buildingID
-	}
+	ids := slicex.Map(answers, func(a TextAnswer) string { return a.buildingID })
 	names, err := store.ReadNames(s.DB.Read(ctx), buildingNames, ids)
 	if err != nil {
 		return fmt.Errorf("name the buildings of answers: %w", err)

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -135,10 +136,7 @@ func questionRow(q *opinion.Question) []string {
 		}
 	}
 	if q.ShowIf != nil {
-		var answers []string
-		for _, v := range q.ShowIf.Answers() {
-			answers = append(answers, valueText(v))
-		}
+		answers := slicex.Map(q.ShowIf.Answers(), valueText)
 		row[ifColumn], row[equalsColumn] = q.ShowIf.Question, strings.Join(answers, answerSeparator)
 	}
 	return row
@@ -183,7 +181,7 @@ func TemplateOf(code string) (Template, error) {
 	i := slices.IndexFunc(all, func(t Template) bool { return t.Code == code })
 	if i < 0 {
 		return Template{}, fault.UnknownCode("query.code", "没有这份模板",
-			fault.CodesOf(all, func(t Template) string { return t.Code }))
+			slicex.Map(all, func(t Template) string { return t.Code }))
 	}
 	return all[i], nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/audit"
@@ -32,10 +33,7 @@ func (s *Service) checkSettings(context.Context) (Check, error) {
 // although they differ from the old server's. It deletes the old server's settings, which the restore kept for
 // comparison, so that the status page stops warning of the differences.
 func (s *Service) AcceptSettings(ctx context.Context, caller model.Caller) error {
-	var names []string
-	for _, d := range s.Settings.ListUnrestored() {
-		names = append(names, d.Name)
-	}
+	names := slicex.Map(s.Settings.ListUnrestored(), func(d settings.Difference) string { return d.Name })
 	if len(names) == 0 {
 		return nil
 	}

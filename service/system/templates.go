@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/support/messages"
@@ -88,10 +89,7 @@ func (s *Service) encodeTemplate(ctx context.Context, c TemplateChoice) (string,
 	if i < 0 {
 		return "", fault.InvalidField("body.template_id", "小程序后台没有这个模板，请关闭后重新选择")
 	}
-	values := map[string]string{}
-	for _, field := range c.Fields {
-		values[field.Key] = field.Value
-	}
+	values := slicex.ToMap(c.Fields, func(field TemplateFieldChoice) (string, string) { return field.Key, field.Value })
 	chosen, err := messages.ChooseTemplate(templates[i], values)
 	if err != nil {
 		return "", err

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -88,9 +89,7 @@ func voterRow(d doors.Door) document.VoterRow {
 		Building: d.Building, Unit: d.Unit, OwnersMasked: d.OwnersMasked, Area: d.Area,
 		Participation: document.Participation(d.Participation),
 	}
-	for _, p := range d.Properties {
-		row.Labels = append(row.Labels, p.Label)
-	}
+	row.Labels = slicex.Map(d.Properties, func(p model.RollProperty) string { return p.Label })
 	return row
 }
 
@@ -166,9 +165,7 @@ func (s *Service) addCorrections(db *gorm.DB, m *model.Motion, sealed evidence.S
 	}
 	for _, c := range applied {
 		line := document.Correction{At: *c.DecidedAt, Reason: c.Reason, Digest: c.DigestAfter}
-		for _, change := range c.Changes {
-			line.Changes = append(line.Changes, changeWords(change))
-		}
+		line.Changes = slicex.Map(c.Changes, changeWords)
 		r.Corrections = append(r.Corrections, line)
 	}
 	r.Uncorrected = document.Outcome(sealed.Corrected.Uncorrected)

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/document"
@@ -62,9 +63,7 @@ func (s *Service) WriteServiceList(ctx context.Context, caller model.Caller, m *
 	}
 	list := document.DeliveryList{DeliveryCounts: newServiceCounts(t.ServiceSummary, t.Record),
 		Kind: document.Kind(m.Kind), Title: m.Masked().Title, Scope: m.ScopeLabel}
-	for _, v := range t.Voters {
-		list.Rows = append(list.Rows, newServiceRow(v))
-	}
+	list.Rows = slicex.Map(t.Voters, newServiceRow)
 	if list.Period, err = periodOf(m, nil); err != nil {
 		return err
 	}

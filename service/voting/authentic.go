@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/evidence"
 	"gongdi/service/support/messages"
@@ -148,10 +149,7 @@ func (x Mismatch) choose(voterIDs []string) ([]BrokenVoter, error) {
 	case len(voterIDs) == 0:
 		return x.Voters, nil
 	}
-	unchosen := make(map[string]BrokenVoter, len(x.Voters))
-	for _, v := range x.Voters {
-		unchosen[v.VoterID] = v
-	}
+	unchosen := slicex.KeyBy(x.Voters, func(v BrokenVoter) string { return v.VoterID })
 	var chosen []BrokenVoter
 	for i, id := range voterIDs {
 		v, ok := unchosen[id]

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
@@ -22,10 +23,7 @@ type CaveatHook func(r *endings.Run, d Decided, before model.Caveat) error
 // The caller must have locked m. It returns the motions or assembly questions whose caveat (the reason why a decision
 // is not in force) changed, and runs the CaveatHooks for them.
 func (s *Service) saveEnds(r *endings.Run, m *model.Motion, change func(*model.DecisionEnds)) ([]*model.Motion, error) {
-	before := map[string]model.Caveat{}
-	for _, q := range m.Motions() {
-		before[q.ID] = q.Caveat()
-	}
+	before := slicex.ToMap(m.Motions(), func(q *model.Motion) (string, model.Caveat) { return q.ID, q.Caveat() })
 	change(&m.Ends)
 	if err := motion.Save(r.Tx, m); err != nil {
 		return nil, err

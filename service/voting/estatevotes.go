@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
@@ -54,10 +55,7 @@ func ReadEstateVotes(tx *gorm.DB, key *evidence.Key, opened *OpenedResults, esta
 		}
 		return d, err
 	}
-	all := make(map[string]*EstateVotes, len(estateIDs))
-	for _, id := range estateIDs {
-		all[id] = &EstateVotes{decide: decide}
-	}
+	all := slicex.ToMap(estateIDs, func(id string) (string, *EstateVotes) { return id, &EstateVotes{decide: decide} })
 	for _, m := range motions {
 		if votes := all[m.EstateID]; m.ScopeType == model.ScopeEstate {
 			votes.Motions = append(votes.Motions, m)

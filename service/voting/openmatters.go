@@ -8,7 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/voting/motion"
@@ -110,8 +110,8 @@ func readUnfinishedWork(db *gorm.DB, now time.Time, votes ...*model.Motion) (map
 	if err := db.Raw(proposedCorrections, ids).Scan(&corrections).Error; err != nil {
 		return nil, fmt.Errorf("list the proposed corrections of %d votes: %w", len(ids), err)
 	}
-	pendingOf := store.GroupBy(pending, func(p *pendingPaper) string { return p.MotionID })
-	correctionsOf := store.GroupBy(corrections, func(c *model.RollCorrection) string { return c.MotionID })
+	pendingOf := slicex.GroupBy(pending, func(p pendingPaper) string { return p.MotionID })
+	correctionsOf := slicex.GroupBy(corrections, func(c model.RollCorrection) string { return c.MotionID })
 	all := make(map[string]way.Matters, len(rows))
 	for _, work := range rows {
 		work.papers = papers[work.ID]

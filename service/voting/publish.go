@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -196,11 +197,5 @@ func listUnsourced(m *model.Motion, r *roll.Roll) (ids []string) {
 }
 
 func countLacking(r *roll.Roll, lacks func(model.RollProperty) bool) int {
-	n := 0
-	for _, p := range r.Properties {
-		if lacks(p) {
-			n++
-		}
-	}
-	return n
+	return slicex.Count(r.Properties, lacks)
 }

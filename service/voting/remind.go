@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -118,10 +119,7 @@ func isOvertaken(m *model.Motion, r model.MotionReminder, now time.Time) bool {
 // insertDueReminders inserts a reminder row for each motion whose currently due message has none yet. It skips a
 // message that is more than maxReminderDelay late, unless it is an advance notice.
 func (s *Service) insertDueReminders(ctx context.Context, motions []model.Motion, now time.Time) error {
-	ids := make([]string, 0, len(motions))
-	for _, m := range motions {
-		ids = append(ids, m.ID)
-	}
+	ids := slicex.Map(motions, func(m model.Motion) string { return m.ID })
 	var there []model.MotionReminder
 	if err := s.DB.Read(ctx).Raw("SELECT * FROM motion_reminders WHERE motion_id IN ?",
 		ids).Scan(&there).Error; err != nil {

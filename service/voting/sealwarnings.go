@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/ballot"
@@ -147,10 +148,7 @@ func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]Seal
 	if err != nil || len(papers) == 0 {
 		return nil, err
 	}
-	hasScan := make(map[string]bool, len(papers))
-	for _, p := range papers {
-		hasScan[p.VoterID] = p.HasScan
-	}
+	hasScan := slicex.ToMap(papers, func(p ballot.StaffPaper) (string, bool) { return p.VoterID, p.HasScan })
 	var homes []model.RollProperty
 	const homesOfRoll = "SELECT property_id, voter_id, label FROM roll_properties WHERE motion_id = ? ORDER BY position"
 	if err := db.Raw(homesOfRoll, m.ID).Scan(&homes).Error; err != nil {

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -57,7 +58,7 @@ func (s *Service) withdrawOption(ctx context.Context, tx *gorm.DB, caller model.
 	at := slices.IndexFunc(options, func(o model.Option) bool { return o.Code == code })
 	if at < 0 {
 		return fault.UnknownCode("body.code", "没有这位候选人或这个选项",
-			fault.CodesOf(options, func(o model.Option) string { return o.Code }))
+			slicex.Map(options, func(o model.Option) string { return o.Code }))
 	}
 	if options[at].Withdrawn {
 		return nil

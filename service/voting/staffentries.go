@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/voting/count"
@@ -41,7 +41,7 @@ func readReplacements(db *gorm.DB, motionIDs ...string) (map[string][]replacemen
 	if err := db.Raw(replacements, motionIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("find the papers that replaced ballots from phones: %w", err)
 	}
-	return store.GroupBy(rows, func(r *replacement) string { return r.Phone.MotionID }), nil
+	return slicex.GroupBy(rows, func(r replacement) string { return r.Phone.MotionID }), nil
 }
 
 // readDenials returns owners' denials of ballots (否认), keyed by vote id.
@@ -52,7 +52,7 @@ func readDenials(db *gorm.DB, motionIDs ...string) (map[string][]model.Doubt, er
 		return nil, fmt.Errorf("read the denials of ballots: %w", err)
 	}
 	doubts = slices.DeleteFunc(doubts, func(d model.Doubt) bool { return d.Latest().Kind != model.ActBallot })
-	return store.GroupBy(doubts, func(d *model.Doubt) string { return d.MotionID }), nil
+	return slicex.GroupBy(doubts, func(d model.Doubt) string { return d.MotionID }), nil
 }
 
 // CountStaffEntries returns statistics on the ballots that staff entered in a published or sealed vote, for its result
@@ -112,10 +112,7 @@ func (c *sealedReplacements) load(db *gorm.DB, voteIDs []string) (map[string][]r
 // cast (否认) does not count, unless the denial was found untrue. A vote is recounted only if it has a replaced phone
 // ballot or an undecided denial.
 func (s *Service) ListChangedByStaffEntries(db *gorm.DB, motions []*model.Motion) (turned []string, _ error) {
-	var voteIDs []string
-	for _, m := range motions {
-		voteIDs = append(voteIDs, m.VoteID())
-	}
+	voteIDs := slicex.Map(motions, func(m *model.Motion) string { return m.VoteID() })
 	if len(voteIDs) == 0 {
 		return nil, nil
 	}

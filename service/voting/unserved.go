@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -98,9 +99,7 @@ func (s *Service) WarnOfUndelivered(ctx context.Context, m *model.Motion) ([]Sea
 	}
 	homes, err := doors.ListHomes(db, m.ID, voters)
 	matter := SealWarning{Code: "unserved", Message: s.describeUnserved(m, len(voters))}
-	for _, h := range homes {
-		matter.Homes = append(matter.Homes, h.Label)
-	}
+	matter.Homes = slicex.Map(homes, func(h model.RollProperty) string { return h.Label })
 	return []SealWarning{matter}, err
 }
 

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/registry"
@@ -33,10 +34,7 @@ func (s *Service) checkOwnersNotified(db *gorm.DB, m *model.Motion, homes []mode
 	}
 	var changed []string
 	for some := range slices.Chunk(homes, registry.BatchSize) {
-		ids := make([]string, len(some))
-		for i, h := range some {
-			ids[i] = h.PropertyID
-		}
+		ids := slicex.Map(some, func(h model.RollProperty) string { return h.PropertyID })
 		residents, err := authority.ResidentsByHome(db, m, ids, s.Now())
 		if err != nil {
 			return nil, err

@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
@@ -15,10 +16,7 @@ func (s *Service) countUnverifiable(db *gorm.DB, m *model.Motion, homes []model.
 	if m.TakesWaitingAnswers() {
 		return 0, nil
 	}
-	ids := make([]string, len(homes))
-	for i, home := range homes {
-		ids[i] = home.PropertyID
-	}
+	ids := slicex.Map(homes, func(home model.RollProperty) string { return home.PropertyID })
 	for some := range slices.Chunk(ids, registry.BatchSize) {
 		n, err := registry.CountUnverifiable(db, s.Vault, gorm.Expr("p.id IN ?", some), m.IsOwnersVote(), s.Now())
 		if err != nil {

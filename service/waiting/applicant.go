@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
@@ -109,12 +109,10 @@ func (s *Service) readPollHomes(db *gorm.DB, motionID string, answers []*answer)
 	if err != nil {
 		return nil, err
 	}
-	accountsByHome := store.GroupBy(accounts, func(a *roll.Account) string { return a.PropertyID })
-	homes := make(map[string]pollHome, len(ids))
-	for _, id := range ids {
-		homes[id] = pollHome{owners: owners[id], accounts: accountsByHome[id], dead: dead}
-	}
-	return homes, nil
+	accountsByHome := slicex.GroupBy(accounts, func(a roll.Account) string { return a.PropertyID })
+	return slicex.ToMap(ids, func(id string) (string, pollHome) {
+		return id, pollHome{owners: owners[id], accounts: accountsByHome[id], dead: dead}
+	}), nil
 }
 
 // compareWithRoll replaces the comparison with the home's present owners by one with the owners on a poll's roll.

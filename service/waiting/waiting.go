@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -118,10 +119,7 @@ func (a *answer) claim() binding.Claim {
 }
 
 func (s *Service) readClaimants(db *gorm.DB, answers []*answer) (map[binding.Claim]*binding.Claimant, error) {
-	claims := make([]binding.Claim, len(answers))
-	for i, a := range answers {
-		claims[i] = a.claim()
-	}
+	claims := slicex.Map(answers, func(a *answer) binding.Claim { return a.claim() })
 	return s.Bindings.ReadClaimants(db, claims)
 }
 

@@ -24,6 +24,7 @@ import (
 // layers lists the packages from the lowest up: a package imports only from layers
 // below its own. One that is not listed is in the layer of the folder that holds it.
 var layers = [][]string{
+	{"internal/slicex"},
 	{"model/quantity"},
 	{"model/rule/way"},
 	{"model/rule", "model/rule/vote", "model/rule/roster", "model/rule/share", "model/rule/term", "model/rule/complaint",
@@ -140,7 +141,7 @@ func TestImportsPointDownOnly(t *testing.T) {
 			if layerOf(below) >= layerOf(pkg) {
 				t.Errorf("%s must not import %s", pkg, below)
 			}
-			shared := []string{"model/quantity", "model/rule/share", "model/rule/way"}
+			shared := []string{"internal/slicex", "model/quantity", "model/rule/share", "model/rule/way"}
 			if strings.HasPrefix(pkg, "model/rule/") && !slices.Contains(shared, below) {
 				t.Errorf("%s is pure and must not import %s", pkg, below)
 			}

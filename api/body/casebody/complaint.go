@@ -9,6 +9,7 @@ import (
 	"gongdi/api"
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
@@ -57,9 +58,7 @@ func Category(r complaints.RoutedCategory) CategoryBody {
 		Clause: r.Clause, ResolveDays: r.Category.ResolveDays, ComplexDays: r.Category.ComplexDays,
 		ExtensionDays: r.Category.ExtensionDays, Closes: r.Category.Closes,
 	}
-	for _, d := range r.Co {
-		body.Co = append(body.Co, DepartmentBody{d.Code, d.Name})
-	}
+	body.Co = slicex.Map(r.Co, func(d model.Department) DepartmentBody { return DepartmentBody{d.Code, d.Name} })
 	return body
 }
 
@@ -324,12 +323,8 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 			Overdue: host.Overdue(now)}
 	}
 	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
-	for _, related := range o.Related {
-		body.Related = append(body.Related, RelatedCase(related))
-	}
-	for _, f := range o.Files {
-		body.Files = append(body.Files, CaseFile{ID: f.ID, MediaType: f.MediaType})
-	}
+	body.Related = slicex.Map(o.Related, func(related complaints.RelatedCase) RelatedCase { return RelatedCase(related) })
+	body.Files = slicex.Map(o.Files, func(f model.File) CaseFile { return CaseFile{ID: f.ID, MediaType: f.MediaType} })
 	for _, s := range o.Steps {
 		by := s.ActorKind
 		if by == "" {

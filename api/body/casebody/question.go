@@ -1,6 +1,9 @@
 package casebody
 
-import "gongdi/service/complaints"
+import (
+	"gongdi/internal/slicex"
+	"gongdi/service/complaints"
+)
 
 // DangerQuestion is a follow-up question to the resident about the danger (险情) that they reported.
 type DangerQuestion struct {
@@ -20,8 +23,6 @@ func newQuestion(q *complaints.DangerQuestion) *DangerQuestion {
 		return nil
 	}
 	body := &DangerQuestion{Text: q.Text, Hint: q.Hint}
-	for _, option := range q.Answers {
-		body.Answers = append(body.Answers, DangerOption(option))
-	}
+	body.Answers = slicex.Map(q.Answers, func(option complaints.DangerOption) DangerOption { return DangerOption(option) })
 	return body
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -146,9 +147,7 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Received: st.BySource[part.Source],
 			RefundDue: max(st.Refund.BySource[part.Source]-st.Leaving[part.Source], 0)})
 	}
-	for _, l := range st.LapsesIf {
-		b.LapsesWhen = append(b.LapsesWhen, string(l))
-	}
+	b.LapsesWhen = slicex.Map(st.LapsesIf, func(l funds.Lapse) string { return string(l) })
 	if p.Most != nil || p.LeastHomes != nil {
 		b.OnlyIf = &OnlyIfBody{Most: p.Most, Homes: p.LeastHomes}
 	}
@@ -224,9 +223,5 @@ func Overview(o *funds.Overview) OverviewBody {
 
 // Balances returns the remaining balance of each funding source.
 func Balances(totals []funds.Total) map[string]quantity.Fen {
-	out := map[string]quantity.Fen{}
-	for _, t := range totals {
-		out[t.Key] = t.Balance()
-	}
-	return out
+	return slicex.ToMap(totals, func(t funds.Total) (string, quantity.Fen) { return t.Key, t.Balance() })
 }

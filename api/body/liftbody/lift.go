@@ -10,6 +10,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -410,8 +411,6 @@ func LiftIntent(s lifts.HomeIntent) LiftIntentBody {
 		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,
 		MaxFen: s.MaxFen, At: s.At,
 	}
-	for _, c := range s.Concerns {
-		b.Concerns = append(b.Concerns, string(c))
-	}
+	b.Concerns = slicex.Map(s.Concerns, func(c model.Concern) string { return string(c) })
 	return b
 }

@@ -1,6 +1,7 @@
 package liftbody
 
 import (
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -41,12 +42,8 @@ func LiftStep(w lifts.StepProgress) LiftStepBody {
 	case b.BegunOn != "":
 		b.Status = "under_way"
 	}
-	for _, u := range w.Unmet {
-		b.Unmet = append(b.Unmet, LiftUnmetBody{Gate: u.Gate, Why: u.Why})
-	}
-	for _, f := range w.Files {
-		b.Files = append(b.Files, f.ID)
-	}
+	b.Unmet = slicex.Map(w.Unmet, func(u lifts.UnmetGate) LiftUnmetBody { return LiftUnmetBody{Gate: u.Gate, Why: u.Why} })
+	b.Files = slicex.Map(w.Files, func(f model.File) string { return f.ID })
 	return b
 }
 

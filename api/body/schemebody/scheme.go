@@ -10,6 +10,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/noticebody"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -203,17 +204,13 @@ func newSchemeBody(v *schemes.Version, latest int) SchemeBody {
 		b.ResidentsPart = &SchemeResidentsPart{Amount: money.Residents, Homes: money.Homes, PerHome: perHome,
 			Words: money.DescribeResidents()}
 	}
-	for _, d := range v.As.Drawings {
-		b.Drawings = append(b.Drawings, SchemeDrawingBody(d))
-	}
+	b.Drawings = slicex.Map(v.As.Drawings, func(d model.SchemeDrawing) SchemeDrawingBody { return SchemeDrawingBody(d) })
 	return b
 }
 
 func schemeWarning(w *schemes.Warning) SchemeWarningBody {
 	b := SchemeWarningBody{Code: "comfort_before_safety", Message: w.Words(), Early: w.Early}
-	for _, o := range w.Open {
-		b.Open = append(b.Open, SchemeOpenBody(o))
-	}
+	b.Open = slicex.Map(w.Open, func(o schemes.OpenContent) SchemeOpenBody { return SchemeOpenBody(o) })
 	return b
 }
 
@@ -349,9 +346,7 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 		}
 		b.Contents = append(b.Contents, change)
 	}
-	for _, f := range d.Funds {
-		b.Funds = append(b.Funds, SchemeFundChangeBody(f))
-	}
+	b.Funds = slicex.Map(d.Funds, func(f schemes.FundChange) SchemeFundChangeBody { return SchemeFundChangeBody(f) })
 	return b
 }
 
@@ -420,9 +415,7 @@ func (b *SchemeDraftBody) Draft(reason string) schemes.Draft {
 			Ground: f.Ground, Note: f.Note,
 		})
 	}
-	for _, f := range b.Drawings {
-		d.Drawings = append(d.Drawings, model.SchemeDrawing(f))
-	}
+	d.Drawings = slicex.Map(b.Drawings, func(f SchemeDrawingBody) model.SchemeDrawing { return model.SchemeDrawing(f) })
 	return d
 }
 

@@ -3,6 +3,7 @@ package surveybody
 import (
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -37,9 +38,7 @@ func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 		return nil
 	}
 	body := &SurveyConsentBody{PlaceConsentBody: newPlaceConsent(c.Whole), ByStaff: c.ByStaff}
-	for _, estate := range c.Estates {
-		body.Estates = append(body.Estates, newPlaceConsent(estate))
-	}
+	body.Estates = slicex.Map(c.Estates, newPlaceConsent)
 	return body
 }
 

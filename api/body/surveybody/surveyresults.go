@@ -3,6 +3,7 @@ package surveybody
 import (
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/surveys"
 )
@@ -207,9 +208,7 @@ type WishesBody struct {
 // SurveyWishes converts the ranking of renewal work wanted in a survey to its response body.
 func SurveyWishes(w *surveys.Wishes, by surveys.Slicing) WishesBody {
 	body := WishesBody{Whole: wishPart(w.Whole), By: by}
-	for _, part := range w.Parts {
-		body.Parts = append(body.Parts, wishPart(part))
-	}
+	body.Parts = slicex.Map(w.Parts, wishPart)
 	return body
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
@@ -226,8 +227,6 @@ func AssemblyTallyOf(t *count.Tally, forResidents bool) AssemblyTally {
 		return shaped
 	}
 	out := AssemblyTally{Tally: shape(t)}
-	for _, q := range t.Motions {
-		out.Motions = append(out.Motions, shape(q))
-	}
+	out.Motions = slicex.Map(t.Motions, shape)
 	return out
 }

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -179,12 +180,8 @@ func bankRowOf(r *bank.Row) bankRowBody {
 		}
 		b.Receipts = append(b.Receipts, receipt)
 	}
-	for _, c := range r.Proposed {
-		b.Candidates = append(b.Candidates, newBankCandidateBody(c))
-	}
-	for _, c := range r.Parts {
-		b.Parts = append(b.Parts, newBankCandidateBody(c))
-	}
+	b.Candidates = slicex.Map(r.Proposed, newBankCandidateBody)
+	b.Parts = slicex.Map(r.Parts, newBankCandidateBody)
 	return b
 }
 
@@ -196,9 +193,7 @@ func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
 		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 			Name: p.ContributorName},
 	}
-	for _, why := range c.Reasons {
-		body.Reasons = append(body.Reasons, string(why))
-	}
+	body.Reasons = slicex.Map(c.Reasons, func(why bank.Reason) string { return string(why) })
 	return body
 }
 

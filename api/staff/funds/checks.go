@@ -6,6 +6,7 @@ import (
 	"hash/crc32"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/funds"
 )
@@ -13,10 +14,7 @@ import (
 // describeVouchers adds to the body of each money voucher (凭证) the data that the second checker needs: the amount
 // requested, possible duplicates, warnings, and whether the caller may book it.
 func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, vouchers []model.Voucher) error {
-	ids := make([]string, len(vouchers))
-	for i := range vouchers {
-		ids[i] = vouchers[i].PledgeID
-	}
+	ids := slicex.Map(vouchers, func(v model.Voucher) string { return v.PledgeID })
 	receivables, err := h.Funds.ReadReceivables(ctx, ids)
 	if err != nil {
 		return err

@@ -38,7 +38,7 @@ func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, doo
 		return nil, err
 	}
 	rows, certain, err := funds.NarrowToDoor(ctx, h.Funds.DB, of.EstateID, door, all,
-		func(p *funds.PledgeView) string { return p.PropertyID })
+		func(p funds.PledgeView) string { return p.PropertyID })
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/funds"
 )
@@ -40,10 +41,7 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body := waitingBody{List: api.ListOf(rows, total, waitingVoucherOf)}
-	vouchers := make([]model.Voucher, len(rows))
-	for i := range rows {
-		vouchers[i] = rows[i].Voucher
-	}
+	vouchers := slicex.Map(rows, func(w funds.WaitingVoucher) model.Voucher { return w.Voucher })
 	if err := h.addPayers(ctx, body.Items, vouchers); err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -320,9 +321,7 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 	}
 	body := officeIntentsBody{EstateID: u.EstateID, UnitID: u.ID, Unit: u.Label, Homes: in.Homes, Answers: in.Answers,
 		Counts: liftbody.LiftCounts(in)}
-	for _, said := range in.Said {
-		body.Items = append(body.Items, liftbody.LiftIntent(said))
-	}
+	body.Items = slicex.Map(in.Said, liftbody.LiftIntent)
 	if in.Campaign != nil {
 		body.Campaign = &in.Campaign.StartedAt
 	}

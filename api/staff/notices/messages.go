@@ -8,6 +8,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/internal/wechat"
 	"gongdi/model"
 	"gongdi/service/registry/binding"
@@ -70,10 +71,7 @@ func (h *handlers) deadLetters(ctx context.Context, in *struct{ api.Page }) (*ap
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(rows))
-	for i := range rows {
-		ids[i] = rows[i].ResidentID
-	}
+	ids := slicex.Map(rows, func(row model.InboxMessage) string { return row.ResidentID })
 	residents, err := h.Bindings.FindRecipients(ctx, api.Caller(ctx), ids)
 	if err != nil {
 		return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/schemes"
 )
@@ -71,9 +72,7 @@ func (h *handlers) showCatalogue(ctx context.Context, _ *struct{}) (*api.Body[ca
 	for _, c := range classes {
 		b.Classes = append(b.Classes, schemeClassBody{c.Code, SchemeClassFields{c.Name, c.Position, c.ComesLast}})
 	}
-	for _, c := range contents {
-		b.Contents = append(b.Contents, schemeContent(c))
-	}
+	b.Contents = slicex.Map(contents, schemeContent)
 	return api.Answer(b), nil
 }
 

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/body/schemebody"
 	"gongdi/api/staff"
 	staffvoting "gongdi/api/staff/voting"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/schemes"
@@ -271,8 +272,6 @@ func (h *handlers) suggestScheme(ctx context.Context, in *struct {
 	if !advice.Part.Hidden {
 		b.Responses = advice.Part.Responses
 	}
-	for _, p := range advice.Items {
-		b.Items = append(b.Items, schemebody.SchemeWish(p))
-	}
+	b.Items = slicex.Map(advice.Items, schemebody.SchemeWish)
 	return api.Answer(b), nil
 }

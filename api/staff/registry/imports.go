@@ -10,6 +10,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/service/registry/importing"
@@ -239,10 +240,7 @@ func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*ap
 		return nil, err
 	}
 	return api.Answer(api.ListOf(imports, total, func(i importing.Import) importBody {
-		var names []string
-		for _, e := range i.Estates {
-			names = append(names, e.Name)
-		}
+		names := slicex.Map(i.Estates, func(e importing.EstateFigures) string { return e.Name })
 		return importBody{
 			ID: i.ID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
 			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt, Estates: names,

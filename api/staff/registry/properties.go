@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
@@ -123,10 +124,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(homes))
-	for i, home := range homes {
-		ids[i] = home.ID
-	}
+	ids := slicex.Map(homes, func(home registry.ListedHome) string { return home.ID })
 	remarks, err := registry.ReadMaskedRemarks(h.Registry.DB.Read(ctx), h.Registry.Vault, ids)
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/assessment"
@@ -244,9 +245,7 @@ func decisionOf(d assessment.Decision) decisionBody {
 func jointMeetingOf(m assessment.Meeting) jointMeetingBody {
 	b := jointMeetingBody{ID: m.ID, HeldOn: m.HeldOn, Title: m.Title, Place: m.Place, Present: m.Came,
 		Minutes: m.Said, At: m.At}
-	for _, d := range m.Decisions {
-		b.Decisions = append(b.Decisions, decisionOf(d))
-	}
+	b.Decisions = slicex.Map(m.Decisions, decisionOf)
 	return b
 }
 

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/registry"
@@ -22,10 +23,7 @@ func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *st
 	if err != nil {
 		return nil, err
 	}
-	var caseIDs []string
-	for _, r := range list.Items {
-		caseIDs = append(caseIDs, r.CaseID)
-	}
+	caseIDs := slicex.Map(list.Items, func(r surveys.Remark) string { return r.CaseID })
 	numbers, err := h.Complaints.ReadNumbers(ctx, caseIDs)
 	for i, r := range list.Items {
 		list.Items[i].CaseNumber = numbers[r.CaseID]

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/voting/doors"
@@ -165,9 +166,7 @@ func (h *handlers) showContacts(ctx context.Context, in *VoterPath) (*api.Body[c
 		return nil, err
 	}
 	var body contactsBody
-	for _, v := range reached[in.VoterID].Visits {
-		body.Visits = append(body.Visits, newVisitedBody(v))
-	}
+	body.Visits = slicex.Map(reached[in.VoterID].Visits, newVisitedBody)
 	for _, d := range deliveries {
 		if d.WithdrawnAt == nil {
 			body.Deliveries = append(body.Deliveries, newDeliveredBody(d))

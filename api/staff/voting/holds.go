@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting"
 )
@@ -33,9 +34,7 @@ func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[ho
 		return nil, err
 	}
 	body := holdReportBody{MotionAltered: r.Mismatch.Motion, Voters: r.Mismatch.Voters, Voided: r.Voided}
-	for _, hold := range r.Holds {
-		body.Holds = append(body.Holds, votebody.NewHold(hold))
-	}
+	body.Holds = slicex.Map(r.Holds, votebody.NewHold)
 	return api.Answer(body), nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
@@ -65,10 +66,7 @@ func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *stru
 		body.Actions = append(body.Actions, actionCountBody{Next: action, Heads: heads[action]})
 	}
 	page := found[min(in.Offset(), len(found)):min(in.Offset()+in.PageSize, len(found))]
-	homeIDs := make([]string, len(page))
-	for i, one := range page {
-		homeIDs[i] = one.PropertyID
-	}
+	homeIDs := slicex.Map(page, func(one *doors.Household) string { return one.PropertyID })
 	remarks, err := registry.ReadMaskedRemarks(h.Voting.DB.Read(ctx), h.Voting.Vault, homeIDs)
 	if err != nil {
 		return nil, err

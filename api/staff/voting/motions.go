@@ -10,6 +10,7 @@ import (
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -416,9 +417,7 @@ func (b *draftBody) toDraft() voting.Draft {
 		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
 		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
 	}
-	for _, i := range b.Items {
-		d.Items = append(d.Items, model.Item(i))
-	}
+	d.Items = slicex.Map(b.Items, func(i itemBody) model.Item { return model.Item(i) })
 	return d
 }
 
@@ -445,9 +444,7 @@ func NewMotionBody(ctx context.Context, s *voting.Service, m *model.Motion) Moti
 		Allowed: s.Allowed(api.Caller(ctx), m), ContestBody: newContestBody(m), AssemblyID: m.AssemblyID,
 	}
 	body.Motions = newQuestionBodies(m, body.Status)
-	for _, i := range m.Items {
-		body.Items = append(body.Items, itemBody(i))
-	}
+	body.Items = slicex.Map(m.Items, func(i model.Item) itemBody { return itemBody(i) })
 	body.Silence = (*silenceBody)(m.Silence)
 	if m.PublishedAt != nil {
 		body.Roll = api.Some(rollBody{Heads: m.RollHeads, Area: m.RollArea, Incomplete: m.RollIncomplete,

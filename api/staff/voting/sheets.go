@@ -13,6 +13,7 @@ import (
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -234,10 +235,7 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 		RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
 	}
 }) (*api.Body[enteredSheetBody], error) {
-	voters := map[string]string{}
-	for _, l := range found.lines {
-		voters[l.Motion.ID] = l.Voter.ID
-	}
+	voters := slicex.ToMap(found.lines, func(l doors.SheetLine) (string, string) { return l.Motion.ID, l.Voter.ID })
 	entries := make([]ballot.Paper, 0, len(in.Body.Entries))
 	body := enteredSheetBody{}
 	for i, e := range in.Body.Entries {

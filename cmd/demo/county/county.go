@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -166,10 +167,7 @@ type rows struct {
 }
 
 func (r *rows) insertRows(tx *gorm.DB) error {
-	var surveys []string
-	for i := range r.surveys {
-		surveys = append(surveys, r.surveys[i].ID)
-	}
+	surveys := slicex.Map(r.surveys, func(s model.Survey) string { return s.ID })
 	for _, insert := range []func(*gorm.DB) error{
 		insertOf([]model.Estate{r.estate}), insertOf(r.buildings), insertOf(r.units), insertOf(r.homes),
 		insertOf(r.motions), insertOf(r.voters), insertOf(r.rolled), insertOf(r.ballots), insertOf(r.deliveries),

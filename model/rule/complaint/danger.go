@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -43,11 +44,7 @@ func (t *term) kind() string {
 
 // FindDangers returns the kinds of danger (险情) that it finds in a text. The first is the one that Suggest returns.
 func FindDangers(text string, day quantity.Date) []string {
-	var kinds []string
-	for _, d := range readLetter(text, day).findDangers() {
-		kinds = append(kinds, d.kind())
-	}
-	return kinds
+	return slicex.Map(readLetter(text, day).findDangers(), func(d danger) string { return d.kind() })
 }
 
 // findDangers returns the kinds of danger (险情) that a complaint's text reports, each with the keyword rule that matched

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+
+	"gongdi/internal/slicex"
 )
 
 // term is a rule of one or more keywords that together indicate a complaint's category or a danger. Its slice fields
@@ -131,11 +133,7 @@ func (l *lexicon) addTerms(words []string) error {
 }
 
 func (l *lexicon) numberLists(written []string) []int {
-	var out []int
-	for _, list := range written {
-		out = append(out, l.numberList(list))
-	}
-	return out
+	return slicex.Map(written, func(list string) int { return l.numberList(list) })
 }
 
 func (l *lexicon) numberList(written string) int {

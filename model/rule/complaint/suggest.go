@@ -5,6 +5,7 @@ import (
 	_ "embed" // the words are a file of their own
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -140,10 +141,7 @@ type foundTerm struct {
 }
 
 func (f foundTerm) length() (n int) {
-	for _, p := range f.places {
-		n += p.end - p.start
-	}
-	return n
+	return slicex.Sum(f.places, func(p span) int { return p.end - p.start })
 }
 
 // findTerm returns the highest-weighted match of keyword rule t in the text.

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // Hundredths is a number with two decimals, rounded half up: 6667 is 66.67.
@@ -259,10 +261,7 @@ func (f *Figure) satisfactionFigures(fairly bool) (rate, score *Hundredths) {
 	if f.Valid == 0 {
 		return nil, nil
 	}
-	var points int64
-	for _, c := range f.Counts {
-		points += c.N * Weights[gradeIndex(c.Code)]
-	}
+	points := slicex.Sum(f.Counts, func(c Count) int64 { return c.N * Weights[gradeIndex(c.Code)] })
 	r, p := Percent(f.Satisfied(fairly), f.Valid), DivideRounded(points*100, f.Valid)
 	return &r, &p
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -132,10 +133,7 @@ func (f Facts) describeVerdict() string {
 	if len(f.Obstacles) == 0 {
 		return verdictWords[f.Verdict]
 	}
-	reasons := make([]string, len(f.Obstacles))
-	for i, o := range f.Obstacles {
-		reasons[i] = o.Message
-	}
+	reasons := slicex.Map(f.Obstacles, func(o Gap) string { return o.Message })
 	return verdictWords[f.Verdict] + "（" + strings.Join(reasons, "；") + "）"
 }
 

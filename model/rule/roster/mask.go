@@ -1,6 +1,9 @@
 package roster
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 var compoundSurnames = strings.Fields("欧阳 太史 端木 上官 司马 东方 独孤 南宫 万俟 闻人 夏侯 诸葛 尉迟 公羊 赫连 澹台 皇甫 宗政 濮阳 公冶 太叔 申屠 公孙 慕容 仲孙 钟离 " +
 	"长孙 宇文 司徒 鲜于 司空 令狐 百里 呼延 东郭 南门 羊舌 微生 左丘 西门 第五")
@@ -26,12 +29,7 @@ func MaskName(kind Kind, name string) string {
 }
 
 func hasCompoundSurname(name string) bool {
-	for _, s := range compoundSurnames {
-		if strings.HasPrefix(name, s) {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(compoundSurnames, func(s string) bool { return strings.HasPrefix(name, s) })
 }
 
 // MaskDocument masks a document number except for the first six characters (the county) and the last four (which a

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math/big"
 	"slices"
+
+	"gongdi/internal/slicex"
 )
 
 // Order is the method of ranking an election's candidates, or a motion's options, by their votes. The ranking decides
@@ -255,10 +257,7 @@ func (s Seating) RunOff(method Method, terms Seats) ([]string, Seats) {
 	if method == ChooseOne && len(standing) < 2 {
 		return nil, terms
 	}
-	var codes []string
-	for _, p := range standing {
-		codes = append(codes, p.Code)
-	}
+	codes := slicex.Map(standing, func(p Place) string { return p.Code })
 	terms.Seats = min(terms.Seats, len(codes))
 	terms.Alternates = min(terms.Alternates, terms.Seats)
 	return codes, terms

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // Method is a motion's voting method: yes or no, single choice, election or assembly.
@@ -107,10 +109,5 @@ func (q Question) FindFlaw(m Mark) Flaw {
 
 // InPrintedOrder returns the ticked codes as the question lists them.
 func (q Question) InPrintedOrder(ticked []string) (codes []string) {
-	for _, code := range q.Codes {
-		if slices.Contains(ticked, code) {
-			codes = append(codes, code)
-		}
-	}
-	return codes
+	return slicex.Filter(q.Codes, func(code string) bool { return slices.Contains(ticked, code) })
 }

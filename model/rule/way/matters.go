@@ -3,6 +3,8 @@ package way
 import (
 	"slices"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // MatterCode identifies a kind of open matter.
@@ -58,10 +60,7 @@ func (m Matters) NeedsTyping() bool { return m.NoneTyped || m.Count(PapersUnente
 
 // Describe names the open matters in Chinese, or returns "" if there are none.
 func (m Matters) Describe() string {
-	messages := make([]string, len(m.Open))
-	for i, matter := range m.Open {
-		messages[i] = matter.Message
-	}
+	messages := slicex.Map(m.Open, func(matter Matter) string { return matter.Message })
 	return strings.Join(messages, "；")
 }
 

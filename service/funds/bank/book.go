@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -110,10 +111,7 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 	if err := tx.Raw("SELECT * FROM bank_rows WHERE list_id = ?", list.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the rows of bank list %s: %w", list.ID, err)
 	}
-	by := map[int][]model.BankRow{}
-	for _, r := range rows {
-		by[r.Line] = append(by[r.Line], r)
-	}
+	by := slicex.GroupBy(rows, func(r model.BankRow) int { return r.Line })
 	pledges, err := pledgesBy(tx, caller, choices)
 	if err != nil {
 		return nil, err
@@ -264,10 +262,7 @@ func (s *Service) enterMovement(ctx context.Context, tx *gorm.DB, caller model.C
 		return nil, err
 	}
 	row := &rows[0]
-	var sum quantity.Fen
-	for _, part := range c.Parts {
-		sum += cmp.Or(part.Amount, row.OpenAmount())
-	}
+	sum := slicex.Sum(c.Parts, func(part Part) quantity.Fen { return cmp.Or(part.Amount, row.OpenAmount()) })
 	switch {
 	case !row.Open():
 		return nil, funds.ErrKnownReceipt.WithExtra("id", row.Receipts[0].ID)

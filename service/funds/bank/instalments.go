@@ -3,6 +3,7 @@ package bank
 import (
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -73,10 +74,7 @@ func (p *payment) pickRows(rows []*Row, listings map[string][]listing, all []*pa
 	if len(rows) == 0 {
 		return nil
 	}
-	var amounts []quantity.Fen
-	for _, r := range rows {
-		amounts = append(amounts, r.OpenAmount())
-	}
+	amounts := slicex.Map(rows, func(r *Row) quantity.Fen { return r.OpenAmount() })
 	_, entered := p.listInstalments(all)
 	amounts = append(amounts, entered...)
 	for i, r := range rows {

@@ -92,7 +92,7 @@ func (s *Service) matchStored(tx *gorm.DB, rows []namedMovement) (warnings []Fin
 		slots = append(append(slots, rows[i].Slot), rows[i].olderSlots...)
 	}
 	stored, err := groupRows(tx, "SELECT slot, on_date, words FROM bank_movements WHERE slot IN ?", slots,
-		func(m *model.BankMovement) string { return m.Slot })
+		func(m model.BankMovement) string { return m.Slot })
 	if err != nil {
 		return nil, err
 	}

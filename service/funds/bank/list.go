@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -346,10 +347,7 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	if err != nil {
 		return err
 	}
-	ids := make([]string, len(rows))
-	for i := range rows {
-		ids[i] = rows[i].ID
-	}
+	ids := slicex.Map(rows, func(p model.Pledge) string { return p.ID })
 	held, err := funds.ListUncheckedReceipts(db, ids...)
 	if err != nil {
 		return err

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -215,9 +216,7 @@ func (p *openPledge) newCandidate(amount quantity.Fen, payer string, n *note, wh
 		why = append(why, WhyAmount)
 	}
 	c := Candidate{Pledge: p.PledgeView, Source: p.sourceFor(amount, payer), Left: p.whole, Reasons: why, Sure: SureLow}
-	for _, r := range why {
-		c.points += reasonPoints[r]
-	}
+	c.points = slicex.Sum(why, func(r Reason) int { return reasonPoints[r] })
 	has := func(r Reason) bool { return slices.Contains(why, r) }
 	switch {
 	case !p.isPlausible(amount, has(WhyCode)):

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -148,12 +149,9 @@ func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, n
 	if err := db.Raw(standingPayments+narrow+" ORDER BY v.id", slices.Concat(near, args)...).Scan(&all).Error; err != nil {
 		return nil, fmt.Errorf("list the receipts of area %s: %w", area, err)
 	}
-	ids := make([]string, len(all))
-	for i, p := range all {
-		ids[i] = p.ID
-	}
+	ids := slicex.Map(all, func(p *payment) string { return p.ID })
 	for _, query := range listingsOfReceipts {
-		found, err := groupRows(db, query, ids, func(l *listing) string { return l.VoucherID })
+		found, err := groupRows(db, query, ids, func(l listing) string { return l.VoucherID })
 		if err != nil {
 			return nil, err
 		}
@@ -165,12 +163,9 @@ func (s *Service) readPayments(db *gorm.DB, area string, days []quantity.Date, n
 }
 
 func (s *Service) addPayerNames(db *gorm.DB, all []*payment) error {
-	homes := make([]string, len(all))
-	for i, p := range all {
-		homes[i] = p.PropertyID
-	}
+	homes := slicex.Map(all, func(p *payment) string { return p.PropertyID })
 	owners, err := groupRows(db, "SELECT property_id, name_index FROM owners WHERE property_id IN ?", homes,
-		func(o *model.Owner) string { return o.PropertyID })
+		func(o model.Owner) string { return o.PropertyID })
 	if err != nil {
 		return err
 	}
@@ -194,7 +189,7 @@ func (s *Service) addPayerNames(db *gorm.DB, all []*payment) error {
 }
 
 func readListings(db *gorm.DB, movementIDs []string) (map[string][]listing, error) {
-	return groupRows(db, listingsOfMovements, movementIDs, func(l *listing) string { return l.MovementID })
+	return groupRows(db, listingsOfMovements, movementIDs, func(l listing) string { return l.MovementID })
 }
 
 // answers holds clerks' decisions on whether two records are the same payment. The key is the id of the receipt or bank
@@ -202,7 +197,7 @@ func readListings(db *gorm.DB, movementIDs []string) (map[string][]listing, erro
 type answers map[string][]model.TwinAnswer
 
 func readAnswers(db *gorm.DB, subjectIDs []string) (answers, error) {
-	return groupRows(db, answersOfSubjects, subjectIDs, func(a *model.TwinAnswer) string { return a.SubjectID })
+	return groupRows(db, answersOfSubjects, subjectIDs, func(a model.TwinAnswer) string { return a.SubjectID })
 }
 
 // saysOther reports whether a clerk has decided that the receipt with id twinID is not a duplicate of one of the

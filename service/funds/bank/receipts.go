@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -59,10 +60,10 @@ WHERE reference IN ? AND direction = 'in'`
 )
 
 // groupRows runs a query for the given keys in batches, and groups the resulting rows by keyOf.
-func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(*T) string) (map[string][]T, error) {
+func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(T) string) (map[string][]T, error) {
 	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
 	rows, err := store.ScanByIDs[T](db, "what is stored of a bank's list", query, keys)
-	return store.GroupBy(rows, keyOf), err
+	return slicex.GroupBy(rows, keyOf), err
 }
 
 // addReceipts sets the Receipts of each incoming bank statement row to the receipt vouchers that already record its
@@ -81,7 +82,7 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 		}
 	}
 	namesakes, err := groupRows(db, movementsByReference, references,
-		func(m *model.BankMovement) string { return m.Reference })
+		func(m model.BankMovement) string { return m.Reference })
 	if err != nil {
 		return err
 	}
@@ -90,18 +91,18 @@ func addReceipts(db *gorm.DB, rows []Row) error {
 			ids = append(ids, movements[i].ID)
 		}
 	}
-	ofLists, err := groupRows(db, receiptsOfLists, ids, func(r *Receipt) string { return r.MovementID })
+	ofLists, err := groupRows(db, receiptsOfLists, ids, func(r Receipt) string { return r.MovementID })
 	if err != nil {
 		return err
 	}
-	byAnswer, err := groupRows(db, receiptsByAnswer, ids, func(r *Receipt) string { return r.MovementID })
+	byAnswer, err := groupRows(db, receiptsByAnswer, ids, func(r Receipt) string { return r.MovementID })
 	if err != nil {
 		return err
 	}
 	for id, receipts := range byAnswer {
 		ofLists[id] = append(ofLists[id], receipts...)
 	}
-	byHand, err := groupRows(db, receiptsByHand, references, func(r *Receipt) string { return r.Reference })
+	byHand, err := groupRows(db, receiptsByHand, references, func(r Receipt) string { return r.Reference })
 	if err != nil {
 		return err
 	}

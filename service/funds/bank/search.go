@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -123,7 +124,7 @@ func (o *openPledges) matchLabels(words string,
 	fits := map[string]address.MatchLevel{}
 	var fitting []labelledPledge
 	// Labels recur in every estate, so each is parsed once.
-	for label, labelled := range store.GroupBy(all, func(p *labelledPledge) string { return p.label }) {
+	for label, labelled := range slicex.GroupBy(all, func(p labelledPledge) string { return p.label }) {
 		home := address.ReadLabel(label)
 		asNoted := readLabel(label)
 		isNoted := slices.ContainsFunc(n.doors, func(d door) bool { return d.mayMean(asNoted) })

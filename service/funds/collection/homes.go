@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -149,10 +150,7 @@ func (s *Service) ListUnaskedHomes(ctx context.Context, v *View) ([]dues.AskedHo
 	if v.Stage != model.CollectionOpen {
 		return nil, nil
 	}
-	asked := make(map[string]bool, len(v.Homes))
-	for i := range v.Homes {
-		asked[v.Homes[i].PropertyID] = true
-	}
+	asked := slicex.ToMap(v.Homes, func(a dues.AskedHome) (string, bool) { return a.PropertyID, true })
 	homes, err := dues.ListHomesInScope(s.DB.Read(ctx), &v.Collection)
 	return slices.DeleteFunc(homes, func(h dues.AskedHome) bool { return asked[h.PropertyID] }), err
 }

@@ -35,7 +35,7 @@ func (s *Service) ListHomes(ctx context.Context, c *model.Collection, f HomeFilt
 	}
 	ids := f.selectHomes(order)
 	if f.Door != "" {
-		idOf := func(id *string) string { return *id }
+		idOf := func(id string) string { return id }
 		ids, page.Certain, err = funds.NarrowToDoor(ctx, s.DB, c.EstateID, f.Door, ids, idOf)
 		if err != nil {
 			return page, err

@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -197,10 +198,7 @@ func (a *Account) shareOverpayments() error {
 }
 
 func shareRefunds(payments []*SourcePayment, available quantity.Fen, claimOf func(*SourcePayment) settle.Claim) error {
-	claims := make([]settle.Claim, len(payments))
-	for i, p := range payments {
-		claims[i] = claimOf(p)
-	}
+	claims := slicex.Map(payments, claimOf)
 	payable, err := settle.Payable(claims, available)
 	for i, fen := range payable {
 		payments[i].RefundDue += fen

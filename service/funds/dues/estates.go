@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -33,11 +34,7 @@ func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
 	if err := db.Raw(sumsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("add up the collections of %d estates: %w", len(estateIDs), err)
 	}
-	sums := make(map[string]EstateSum, len(rows))
-	for _, row := range rows {
-		sums[row.EstateID] = row
-	}
-	return sums, nil
+	return slicex.KeyBy(rows, func(row EstateSum) string { return row.EstateID }), nil
 }
 
 // HasOverpayment is the SQL condition that a home (alias h) has paid more to a collection (筹资) than it was asked for,

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -133,7 +134,7 @@ func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error)
 	if err != nil {
 		return nil, err
 	}
-	byPledge := store.GroupBy(payments, func(p **SourcePayment) string { return (*p).PledgeID })
+	byPledge := slicex.GroupBy(payments, func(p *SourcePayment) string { return (*p).PledgeID })
 	for i := range homes {
 		homes[i].HomeMoney = SumPayments(byPledge[homes[i].ID])
 	}
@@ -171,9 +172,5 @@ JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'dra
 // belongs to. Pledges that are not part of a published collection are left out.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
 	rows, err := store.ScanByIDs[*AskedPledge](tx, "the collections of pledges", askedPledges, ids)
-	found := map[string]*AskedPledge{}
-	for _, r := range rows {
-		found[r.PledgeID] = r
-	}
-	return found, err
+	return slicex.KeyBy(rows, func(r *AskedPledge) string { return r.PledgeID }), err
 }

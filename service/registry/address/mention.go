@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"strings"
 
+	"gongdi/internal/slicex"
 	rule "gongdi/model/rule/roster"
 )
 
@@ -25,11 +26,7 @@ func FindMentions(sentence string) []Home {
 		return nil
 	}
 	text := countedBuilding.ReplaceAllString(string(foldDoor(sentence)), ",")
-	var homes []Home
-	for _, mention := range mentionedDoor.FindAllString(text, -1) {
-		homes = append(homes, ReadLabel(mention))
-	}
-	return homes
+	return slicex.Map(mentionedDoor.FindAllString(text, -1), ReadLabel)
 }
 
 // ReadLabel splits a home's label into building, stairwell and room, for cases where these parts are not stored.

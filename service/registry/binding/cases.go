@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -126,10 +127,7 @@ func (s *Service) newCases(ctx context.Context, rows []caseRow) ([]Review, error
 	if len(rows) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, 0, len(rows))
-	for _, r := range rows {
-		ids = append(ids, r.PropertyID)
-	}
+	ids := slicex.Map(rows, func(r caseRow) string { return r.PropertyID })
 	owners, err := registry.ReadOwners(s.DB.Read(ctx), ids)
 	if err != nil {
 		return nil, err

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -108,10 +109,7 @@ func addEndable(r *endings.Run, d *registry.Departure, subject *model.Binding) e
 
 func listLivingOwners(tx *gorm.DB, propertyIDs []string) (ids []string, _ error) {
 	owners, err := registry.ReadLivingOwners(tx, propertyIDs...)
-	for _, o := range owners {
-		ids = append(ids, o.ID)
-	}
-	return ids, err
+	return slicex.Map(owners, func(o registry.LivingOwner) string { return o.ID }), err
 }
 
 // PrepareEndRevert checks that an unbinding by staff (解除绑定) can be reverted. It returns an error if, for example, an

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -53,10 +54,7 @@ func (s *Service) GuessedHomesOf(ctx context.Context, caller model.Caller) ([]Gu
 	if len(homes) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, 0, len(homes))
-	for _, h := range homes {
-		ids = append(ids, h.PropertyID)
-	}
+	ids := slicex.Map(homes, func(h GuessedHome) string { return h.PropertyID })
 	owners, err := registry.ReadOwners(s.DB.Read(ctx), ids)
 	if err != nil {
 		return nil, err

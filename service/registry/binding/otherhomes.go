@@ -9,7 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -70,7 +70,7 @@ func (s *Service) ListOtherHomes(ctx context.Context, residentID string) ([]Othe
 	if err != nil {
 		return nil, err
 	}
-	byHome := store.GroupBy(all, func(b *model.Binding) string { return b.PropertyID })
+	byHome := slicex.GroupBy(all, func(b model.Binding) string { return b.PropertyID })
 	isSettled := func(b model.Binding) bool { return s.isAlreadyAdded(b) || b.BarsAccount() }
 	var offered []OtherHome
 	for _, home := range owned {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
@@ -108,10 +109,7 @@ func (d *differences) checkBelongsToEstate(estate string) *workbook.Finding {
 // many homes the list omits and how many it adds. The argument lines holds all the list's rows for the estate, and
 // fresh those that create a new home.
 func (d *differences) compareStock(st *storedEstate, lines, fresh []*line) {
-	spoken := map[string]bool{}
-	for _, l := range lines {
-		spoken[l.place.Building] = true
-	}
+	spoken := slicex.ToMap(lines, func(l *line) (string, bool) { return l.place.Building, true })
 	for _, h := range st.homes {
 		if h.Retired {
 			continue
@@ -171,10 +169,7 @@ func areaOf(h registry.HomeState) quantity.Area {
 }
 
 func namesOf(owners []registry.Person) string {
-	names := make([]string, 0, len(owners))
-	for _, p := range owners {
-		names = append(names, p.MaskedName())
-	}
+	names := slicex.Map(owners, func(p registry.Person) string { return p.MaskedName() })
 	if len(names) == 0 {
 		return "（未知）"
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -100,10 +101,7 @@ func (e *importRun) reportDuplicates(d *division) error {
 			added = append(added, h)
 		}
 	}
-	known := map[string][]*holding{}
-	for _, h := range stored {
-		known[h.fingerprint()] = append(known[h.fingerprint()], h)
-	}
+	known := slicex.GroupBy(stored, func(h *holding) string { return h.fingerprint() })
 	var alike []*holding
 	added = slices.DeleteFunc(added, func(h *holding) bool {
 		key := h.fingerprint()
@@ -124,9 +122,7 @@ func (e *importRun) reportDuplicates(d *division) error {
 
 func (e *importRun) newHolding(site *listedEstate, place rule.Home, state registry.HomeState) *holding {
 	h := &holding{site: site, place: place, area: areaOf(state), developer: state.Tenure.Developer()}
-	for _, p := range state.Owners {
-		h.names = append(h.names, e.NameIndex(p.Name))
-	}
+	h.names = slicex.Map(state.Owners, func(p registry.Person) string { return e.NameIndex(p.Name) })
 	return h
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -211,10 +212,7 @@ func (e *importRun) lockHomes(ids []string) (map[string]model.Property, map[stri
 	if err := e.tx.Raw(query, ids).Scan(&rows).Error; err != nil {
 		return nil, nil, fmt.Errorf("hold homes: %w", err)
 	}
-	homes := make(map[string]model.Property, len(rows))
-	for _, p := range rows {
-		homes[p.ID] = p
-	}
+	homes := slicex.KeyBy(rows, func(p model.Property) string { return p.ID })
 	owners, err := registry.ReadOwners(e.tx, ids)
 	return homes, owners, err
 }

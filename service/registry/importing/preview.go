@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -90,10 +91,7 @@ func (s *estateImport) reportUpdated(r *registry.Revision) error {
 // reportKept adds a warning if values of an imported row were ignored in favour of values entered by hand.
 func (s *estateImport) reportKept(l *line, r *registry.Revision) {
 	listed := mergeHome(r.Before, l.home)
-	var names []string
-	for _, d := range compareStates(r.After, listed) {
-		names = append(names, d.Name)
-	}
+	names := slicex.Map(compareStates(r.After, listed), func(d Difference) string { return d.Name })
 	if len(names) == 0 {
 		return
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -57,10 +58,7 @@ func (s *estateImport) findReplaced(fresh []*line) ([]*storedHome, error) {
 }
 
 func idsOf(homes []*storedHome) (ids []string) {
-	for _, h := range homes {
-		ids = append(ids, h.ID)
-	}
-	return ids
+	return slicex.Map(homes, func(h *storedHome) string { return h.ID })
 }
 
 // findReferred returns which of the given ids of homes, stairwells or buildings are still referenced in the database.

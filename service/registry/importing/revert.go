@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -156,10 +157,7 @@ func (r *reversal) restoreHomes() error {
 func (r *reversal) withdrawQuestions() error { return r.WithdrawQuestions(r.tx, r.id) }
 
 func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
-	ids := make([]string, 0, len(changed))
-	for _, c := range changed {
-		ids = append(ids, c.PropertyID)
-	}
+	ids := slicex.Map(changed, func(c model.RosterImportHome) string { return c.PropertyID })
 	homes, owners, err := r.lockHomes(ids)
 	if err != nil {
 		return err
@@ -169,10 +167,7 @@ func (r *reversal) restoreBatch(changed []model.RosterImportHome) error {
 		ids).Scan(&past).Error; err != nil {
 		return fmt.Errorf("read what import %s changed: %w", r.id, err)
 	}
-	before := map[string]string{}
-	for _, c := range past {
-		before[c.PropertyID] = c.BeforeState
-	}
+	before := slicex.ToMap(past, func(c model.PropertyChange) (string, string) { return c.PropertyID, c.BeforeState })
 	revisions := make([]*registry.Revision, 0, len(changed))
 	var estates []string
 	for _, c := range changed {

@@ -3,17 +3,14 @@ package importing
 import (
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
 )
 
 func storedIDs(lines []match) []string {
-	ids := make([]string, 0, len(lines))
-	for _, l := range lines {
-		ids = append(ids, l.stored.ID)
-	}
-	return ids
+	return slicex.Map(lines, func(l match) string { return l.stored.ID })
 }
 
 // updateHomes compares a batch of imported rows with the stored homes that they match, and adds the differences to the

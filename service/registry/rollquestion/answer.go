@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry/heads"
@@ -119,10 +120,7 @@ func (r *answering) answerSameOwner(ids []string, yes bool, field string) error 
 
 // canJoin reports whether a yes would make the homes one head.
 func (r *answering) canJoin(ids []string) bool {
-	var homes []heads.Home
-	for _, id := range ids {
-		homes = append(homes, r.estate.homes[id].toListed())
-	}
+	homes := slicex.Map(ids, func(id string) heads.Home { return r.estate.homes[id].toListed() })
 	g := heads.Group(homes, []heads.Answer{{Homes: ids, Yes: true}})
 	return !slices.ContainsFunc(ids, func(id string) bool { return g.KeyOf(id) != g.KeyOf(ids[0]) })
 }

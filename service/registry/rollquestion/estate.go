@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -118,10 +119,7 @@ func (e *Estate) addAnswers(rows []model.RollAnswer) (answers []heads.Answer) {
 func joinIDs(ids []string) string { return strings.Join(slices.Sorted(slices.Values(ids)), ",") }
 
 func (h *home) joinOwnerIDs() string {
-	var ids []string
-	for _, o := range h.owners {
-		ids = append(ids, o.ID)
-	}
+	ids := slicex.Map(h.owners, func(o owner) string { return o.ID })
 	return joinIDs(ids)
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 )
 
@@ -232,10 +233,7 @@ func wordMeaning(word string) meaning {
 // joinedField returns the field for a heading made of several names, such as two names for one field (楼栋/幢号) or a whole
 // address in one column (楼栋-单元-房号).
 func joinedField(word string) field {
-	var parts []field
-	for _, p := range headingSeparators.Split(word, -1) {
-		parts = append(parts, nameOf(p).field)
-	}
+	parts := slicex.Map(headingSeparators.Split(word, -1), func(p string) field { return nameOf(p).field })
 	first := parts[0]
 	if len(parts) < 2 || slices.Contains(parts, unknown) {
 		return unknown

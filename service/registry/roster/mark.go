@@ -10,6 +10,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 )
 
@@ -52,10 +53,7 @@ func Mark(ctx context.Context, src io.ReaderAt, size int64, findings []Finding, 
 		}
 	}
 	defer func() { err = cmp.Or(err, m.file.Close()) }()
-	bySheet := map[string][]Finding{}
-	for _, f := range findings {
-		bySheet[f.Sheet] = append(bySheet[f.Sheet], f)
-	}
+	bySheet := slicex.GroupBy(findings, func(f Finding) string { return f.Sheet })
 	for sheet, margin := range margins {
 		if err := recoverUnreadable(func() error { return m.markSheet(sheet, margin, bySheet[sheet]) }); err != nil {
 			return fmt.Errorf("mark a sheet: %w", err)

@@ -3,6 +3,7 @@ package roster
 import (
 	"slices"
 
+	"gongdi/internal/slicex"
 	rule "gongdi/model/rule/roster"
 )
 
@@ -12,10 +13,7 @@ var hintCodes = map[rule.HintKind]Code{rule.HintDeath: RemarkDeath, rule.HintSal
 // cell.
 func (t *tableReader) warnOfHints(h *listedHome, besideNames []rule.Hint) {
 	var warned []rule.HintKind
-	var names []string
-	for _, o := range h.row.Owners {
-		names = append(names, o.Name)
-	}
+	names := slicex.Map(h.row.Owners, func(o Owner) string { return o.Name })
 	inRemark := rule.FindHints(h.row.Note)
 	for _, hint := range slices.Concat(besideNames, inRemark) {
 		if slices.Contains(warned, hint.Kind) {

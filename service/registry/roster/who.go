@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"gongdi/internal/slicex"
 )
 
 // personRole is the role of the person whose name, ID number or phone number a column holds.
@@ -193,10 +195,7 @@ func whoOf(word string) personRole {
 }
 
 func whoOfSeveral(words []string) personRole {
-	var all []personRole
-	for _, word := range words {
-		all = append(all, whoOf(word))
-	}
+	all := slicex.Map(words, whoOf)
 	switch {
 	case !slices.ContainsFunc(all, func(w personRole) bool { return !w.mayBeSeveral() }):
 		return slices.Min(all)

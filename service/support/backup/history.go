@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/audit"
@@ -60,10 +61,7 @@ func describeDamage(w FileResult) (problem, names string) {
 	case len(w.Repaired) > 0:
 		problem, ids = repaired, w.Repaired
 	}
-	var all []string
-	for _, id := range ids {
-		all = append(all, files.PathOf(id))
-	}
+	all := slicex.Map(ids, files.PathOf)
 	all = append(all, w.DamagedTexts...)
 	if names = strings.Join(all[:min(len(all), namedAtMost)], "、"); len(all) > namedAtMost {
 		names += fmt.Sprintf(" 等 %d 项，全部名称见服务器日志", len(all))

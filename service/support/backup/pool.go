@@ -19,6 +19,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/service/support/settings"
 )
@@ -63,10 +64,7 @@ func (b blob) isDueForCheck(poolBytes int64, now time.Time) bool {
 }
 
 func sumSizes(blobs []blob) (total int64) {
-	for _, b := range blobs {
-		total += b.Size
-	}
-	return total
+	return slicex.Sum(blobs, func(b blob) int64 { return b.Size })
 }
 
 // poolKeys holds the age private keys for the copies of uploaded files that incremental backups share. The map key is

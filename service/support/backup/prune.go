@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 )
 
@@ -46,13 +47,9 @@ func selectExpired(times []time.Time) []time.Time {
 			}
 		}
 	}
-	var expired []time.Time
-	for _, t := range times {
-		if !kept[t] && quantity.DateOf(t) != quantity.DateOf(times[0]) {
-			expired = append(expired, t)
-		}
-	}
-	return expired
+	return slicex.Filter(times, func(t time.Time) bool {
+		return !kept[t] && quantity.DateOf(t) != quantity.DateOf(times[0])
+	})
 }
 
 // selectRemovable returns the backups that may be removed, newest first. It keeps the newest backup, the newest one
@@ -94,9 +91,7 @@ func (p *place) hasBlobsOf(b StoredBackup) bool {
 // files that no remaining backup uses: the metadata file of each backup (its index), and the copies of uploaded files
 // that incremental backups share. The argument wanted lists copies to keep anyway, because the next backup needs them.
 func (p *place) planRemoval(going []StoredBackup, wanted []blob) (names []string, size uint64) {
-	for _, b := range going {
-		names = append(names, b.Name)
-	}
+	names = slicex.Map(going, func(b StoredBackup) string { return b.Name })
 	needed, isKnown := map[string]bool{}, true
 	for _, b := range slices.Concat([]StoredBackup{{index: index{Blobs: wanted}}}, p.backups, p.others) {
 		if slices.Contains(names, b.Name) {

@@ -15,6 +15,7 @@ import (
 	"github.com/6tail/lunar-go/HolidayUtil"
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -216,10 +217,7 @@ func replaceYear(tx *gorm.DB, year int, days []model.Holiday) (Change, error) {
 
 func diffHolidays(year int, before, after []model.Holiday) Change {
 	c := Change{Year: year, Days: after}
-	was := map[quantity.Date]model.Holiday{}
-	for _, d := range before {
-		was[d.Day] = d
-	}
+	was := slicex.KeyBy(before, func(d model.Holiday) quantity.Date { return d.Day })
 	for _, d := range after {
 		old, there := was[d.Day]
 		switch {

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -78,10 +79,7 @@ type Correction struct {
 
 // Labels returns the labels of the changed fields, without their values, which may be personal data.
 func (c Correction) Labels() string {
-	var labels []string
-	for _, change := range c.Changes {
-		labels = append(labels, change.Label)
-	}
+	labels := slicex.Map(c.Changes, func(change Change) string { return change.Label })
 	return strings.Join(labels, "、")
 }
 
@@ -190,7 +188,7 @@ func (s *Service) setFields(r *Record, values map[string]string) ([]Change, erro
 	switch {
 	case known < len(values):
 		return nil, fault.UnknownCode("body.values", "含有不能更正的项目",
-			fault.CodesOf(r.Fields, func(f Field) string { return f.Name }))
+			slicex.Map(r.Fields, func(f Field) string { return f.Name }))
 	case len(changes) == 0:
 		return nil, fault.InvalidField("body.values", "内容没有改动")
 	}

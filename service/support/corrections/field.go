@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -217,7 +218,7 @@ func (f Field) setValue(v *vault.Vault, typed string) (before, after string, err
 	}
 	switch {
 	case problem != "":
-		choices := fault.CodesOf(f.Choices, func(c Choice) string { return c.Value }) // empty for a free-text field
+		choices := slicex.Map(f.Choices, func(c Choice) string { return c.Value }) // empty for a free-text field
 		return "", "", fault.UnknownCode("body.values."+f.Name, f.Label+problem, choices)
 	case after == before:
 	case f.encrypted != "":

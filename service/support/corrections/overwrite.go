@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -38,10 +39,7 @@ type Overwrite struct {
 // RecordOverwrite adds the values that a save replaced or cleared to the record's history. Filling in an empty value
 // adds nothing.
 func (s *Service) RecordOverwrite(tx *gorm.DB, caller model.Caller, o Overwrite) error {
-	after := map[string]string{}
-	for _, v := range o.After {
-		after[v.name] = v.text
-	}
+	after := slicex.ToMap(o.After, func(v snapshotValue) (string, string) { return v.name, v.text })
 	c := Correction{Reason: o.Reason}
 	for _, v := range o.Before {
 		if v.entered && v.text != after[v.name] {

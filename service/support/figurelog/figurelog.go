@@ -12,6 +12,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -138,10 +139,7 @@ var ErrTaken = errors.New("figures were stored by another replica")
 // ErrTaken if any is already gone, so that each change is applied only once.
 func Remove(tx *gorm.DB, of Subject, entries []Change) error {
 	for some := range slices.Chunk(entries, 500) {
-		ids := make([]string, len(some))
-		for i, c := range some {
-			ids[i] = c.ID
-		}
+		ids := slicex.Map(some, func(c Change) string { return c.ID })
 		done := tx.Exec("DELETE FROM figure_changes WHERE kind = ? AND subject_id = ? AND id IN ?", of.Kind, of.ID, ids)
 		if done.Error != nil {
 			return fmt.Errorf("remove the changes of %s %s: %w", of.Kind, of.ID, done.Error)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/access"
@@ -114,10 +115,7 @@ func (s *Service) newAccountView(ctx context.Context, account model.Staff) (Acco
 }
 
 func (s *Service) newAccountViews(ctx context.Context, rows []model.Staff) ([]Account, error) {
-	subjects := make([]string, 0, len(rows))
-	for _, a := range rows {
-		subjects = append(subjects, s.lockSubject(a.Username))
-	}
+	subjects := slicex.Map(rows, func(a model.Staff) string { return s.lockSubject(a.Username) })
 	locks, err := locksOf(s.DB.Read(ctx), subjects, s.Now())
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -63,20 +64,13 @@ func (s *Service) Resident(ctx context.Context, id string) (resident model.Resid
 // FindByPhones finds the residents whose WeChat-verified phone number is among numbers, and returns their numbers by
 // resident ID.
 func (s *Service) FindByPhones(db *gorm.DB, numbers []string) (map[string]string, error) {
-	byIndex := make(map[string]string, len(numbers))
-	for _, number := range numbers {
-		byIndex[s.Vault.Index(residentPhone, number)] = number
-	}
+	byIndex := slicex.KeyBy(numbers, func(number string) string { return s.Vault.Index(residentPhone, number) })
 	var residents []model.Resident
 	const query = "SELECT id, phone_index FROM residents WHERE phone_index IN ?"
 	if err := db.Raw(query, slices.Collect(maps.Keys(byIndex))).Scan(&residents).Error; err != nil {
 		return nil, fmt.Errorf("find the residents of %d numbers: %w", len(numbers), err)
 	}
-	phones := make(map[string]string, len(residents))
-	for _, r := range residents {
-		phones[r.ID] = byIndex[r.PhoneIndex]
-	}
-	return phones, nil
+	return slicex.ToMap(residents, func(r model.Resident) (string, string) { return r.ID, byIndex[r.PhoneIndex] }), nil
 }
 
 // ReadPhones returns the WeChat-verified phone numbers of the given residents, by resident ID.

@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -82,20 +83,15 @@ func (s *Service) useConsents(tx *gorm.DB, letters []pushMessage,
 }
 
 func (s *Service) holdConsents(tx *gorm.DB, letters []pushMessage) (map[consentKey]int, error) {
-	residents := make([]string, 0, len(letters))
-	for _, l := range letters {
-		residents = append(residents, l.ResidentID)
-	}
+	residents := slicex.Map(letters, func(l pushMessage) string { return l.ResidentID })
 	slices.Sort(residents)
 	var rows []model.TemplateConsent
 	if err := tx.Raw(s.DB.Locked(consentsHeld), slices.Compact(residents)).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("hold consents: %w", err)
 	}
-	left := map[consentKey]int{}
-	for _, row := range rows {
-		left[consentKey{row.ResidentID, row.TemplateID}] = row.Allowed
-	}
-	return left, nil
+	return slicex.ToMap(rows, func(row model.TemplateConsent) (consentKey, int) {
+		return consentKey{row.ResidentID, row.TemplateID}, row.Allowed
+	}), nil
 }
 
 // consentChange holds the reason and time of a change in how many WeChat pushes of one template a resident still allows

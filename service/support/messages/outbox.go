@@ -14,6 +14,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/capacity"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/wechat"
 	"gongdi/model"
@@ -190,10 +191,7 @@ func (s *Service) claimPushes(ctx context.Context, ids []string) (mine []pushMes
 }
 
 func (s *Service) openIDs(tx *gorm.DB, rows []model.InboxMessage) (map[string]string, error) {
-	residents := make([]string, 0, len(rows))
-	for _, row := range rows {
-		residents = append(residents, row.ResidentID)
-	}
+	residents := slicex.Map(rows, func(row model.InboxMessage) string { return row.ResidentID })
 	openIDs, err := store.ReadNames(tx, openIDsOf, s.AppID, residents)
 	if err != nil {
 		return nil, fmt.Errorf("find whom to push to: %w", err)

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -151,10 +152,7 @@ func isQueued(m *model.InboxMessage) bool {
 }
 
 func readMailing(db *gorm.DB, m Mailing) (all []model.InboxMessage, _ error) {
-	ids := make([]string, 0, len(m.Households))
-	for _, h := range m.Households {
-		ids = append(ids, h.AboutID)
-	}
+	ids := slicex.Map(m.Households, func(h Household) string { return h.AboutID })
 	for some := range slices.Chunk(slices.Compact(ids), idsInQuery) {
 		query, args := messagesSent, []any{some, m.Kinds}
 		if !m.Since.IsZero() {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/wechat"
 )
 
@@ -111,11 +112,7 @@ func listValues(k wechat.Keyword) []string {
 	case "time", "date":
 		return instantMeanings
 	}
-	var values []string
-	for _, option := range k.Options {
-		values = append(values, fixedPrefix+option)
-	}
-	return values
+	return slicex.Map(k.Options, func(option string) string { return fixedPrefix + option })
 }
 
 // explainUnfit returns in Chinese why a template cannot be used for all messages, or "" if it can.

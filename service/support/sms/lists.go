@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 )
 
 // isSet is an SQL fragment that means IS NOT NULL for a timestamp. It is written as a range so that SQLite uses the
@@ -45,10 +46,7 @@ func ListStopped(db *gorm.DB) ([]Run, error) {
 // CountQueued returns how many messages are queued in a street's running SMS batches.
 func CountQueued(db *gorm.DB, street string) (queued int, _ error) {
 	runs, err := queryRuns(db, "due_at"+isSet+" AND state = ? AND street = ?", Running, street)
-	for _, run := range runs {
-		queued += run.Counts.Queued
-	}
-	return queued, err
+	return slicex.Sum(runs, func(run Run) int { return run.Counts.Queued }), err
 }
 
 const countMessages = `SELECT run_id, SUM(state = 'queued') AS queued, SUM(state = 'accepted') AS accepted,

@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
@@ -219,10 +220,7 @@ func (s *Service) CheckContests(db *gorm.DB, draft *model.Motion) (missing, warn
 }
 
 func listDeadCandidates(db *gorm.DB, m *model.Motion) (out []motion.Remark, _ error) {
-	var homes []string
-	for _, o := range m.Contest.Options {
-		homes = append(homes, o.PropertyID)
-	}
+	homes := slicex.Map(m.Contest.Options, func(o model.Option) string { return o.PropertyID })
 	deaths, err := registry.ReadDeaths(db, homes)
 	for _, o := range m.Contest.Options {
 		if deaths[o.OwnerID] != "" {

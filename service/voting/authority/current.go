@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/roll"
@@ -57,10 +58,7 @@ func (s *Service) FilterConcerning(ctx context.Context, caller model.Caller,
 	if len(motions) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, 0, len(motions))
-	for i := range motions {
-		ids = append(ids, motions[i].ID)
-	}
+	ids := slicex.Map(motions, func(m model.Motion) string { return m.ID })
 	var own []string
 	err := s.DB.Read(ctx).Raw(motionsConcerning, caller.ID, s.Now(), caller.ID, ids, caller.ID, ids).Scan(&own).Error
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -376,11 +377,9 @@ func readGrantDetails(tx *gorm.DB, grants []model.Grant) ([]GrantDetails, error)
 	for _, r := range rows {
 		homes[r.GrantID] = append(homes[r.GrantID], model.RollProperty{PropertyID: r.PropertyID, Label: r.Label})
 	}
-	details := make([]GrantDetails, len(grants))
-	for i, g := range grants {
-		details[i] = GrantDetails{Grant: g, Homes: homes[g.ID], Used: slices.Contains(used, g.ID)}
-	}
-	return details, nil
+	return slicex.Map(grants, func(g model.Grant) GrantDetails {
+		return GrantDetails{Grant: g, Homes: homes[g.ID], Used: slices.Contains(used, g.ID)}
+	}), nil
 }
 
 func usedGrant(tx *gorm.DB, id string) (bool, error) {

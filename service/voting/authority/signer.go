@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/roll"
@@ -44,10 +45,7 @@ func (s *Service) isSignerOnRoll(db *gorm.DB, g *model.Grant, motionID, voterID 
 	if err != nil {
 		return false, err
 	}
-	var covered []string
-	for _, h := range signed.homes {
-		covered = append(covered, h.PropertyID)
-	}
+	covered := slicex.Map(signed.homes, func(h model.GrantProperty) string { return h.PropertyID })
 	owners, err := s.listOwners(db, motionID, covered)
 	if err != nil {
 		return false, err
@@ -87,10 +85,7 @@ func (s *Service) attributeGrant(db *gorm.DB, g *model.Grant, motionID string,
 	if err != nil {
 		return nil, fmt.Errorf("read grant %s: %w", g.ID, err)
 	}
-	var ids []string
-	for _, h := range homes {
-		ids = append(ids, h.PropertyID)
-	}
+	ids := slicex.Map(homes, func(h model.RollProperty) string { return h.PropertyID })
 	owners, err := s.listOwners(db, motionID, ids)
 	if err != nil {
 		return nil, err

@@ -15,6 +15,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -282,7 +283,7 @@ func (m *lockedMotion) checkItems(items []string) error {
 		known := slices.ContainsFunc(m.Items, func(item model.Item) bool { return item.Code == code })
 		if !known {
 			return fault.UnknownCode(fmt.Sprintf("body.items[%d]", i), "没有这一项",
-				fault.CodesOf(m.Items, func(item model.Item) string { return item.Code }))
+				slicex.Map(m.Items, func(item model.Item) string { return item.Code }))
 		}
 		if slices.Contains(items[:i], code) {
 			return fault.InvalidField(fmt.Sprintf("body.items[%d]", i), "重复选择")

@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -236,10 +237,7 @@ func (s *Service) DisputesOf(ctx context.Context, motionID string) ([]DisputeVie
 	if err := db.Raw("SELECT * FROM disputes WHERE motion_id = ?", motionID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the disputes of motion %s: %w", motionID, err)
 	}
-	voters := make([]model.RollVoter, 0, len(rows))
-	for _, d := range rows {
-		voters = append(voters, model.RollVoter{ID: d.VoterID})
-	}
+	voters := slicex.Map(rows, func(d model.Dispute) model.RollVoter { return model.RollVoter{ID: d.VoterID} })
 	properties, err := roll.HomesByVoter(s.DB.Read(ctx), voters)
 	if err != nil {
 		return nil, err

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 )
@@ -98,10 +99,7 @@ func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID
 	for _, sheet := range sheets {
 		codes[sheet.ID] = sheet.Code
 	}
-	lacksScan := map[string]bool{}
-	for _, p := range papers {
-		lacksScan[p.VoterID] = !p.HasScan
-	}
+	lacksScan := slicex.ToMap(papers, func(p StaffPaper) (string, bool) { return p.VoterID, !p.HasScan })
 	var out []PaperStatus
 	for _, v := range voters {
 		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {

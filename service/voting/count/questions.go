@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -162,11 +163,7 @@ func readMarkedVoters(tx *gorm.DB, motionID string, withChoices bool) ([]Voter, 
 	if err != nil {
 		return nil, fmt.Errorf("count the marks of motion %s: %w", motionID, err)
 	}
-	voters := make([]Voter, len(rows))
-	for i, v := range rows {
-		voters[i] = *v
-	}
-	return voters, nil
+	return slicex.Map(rows, func(v *Voter) Voter { return *v }), nil
 }
 
 // countMarks computes the tally of a motion or an owners' assembly (业主大会) from its voters.

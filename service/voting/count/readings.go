@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 )
@@ -95,9 +96,5 @@ func partsToHide(parts []vote.Totals) []bool {
 }
 
 func totalsOf(parts []Part) []vote.Totals {
-	totals := make([]vote.Totals, 0, len(parts))
-	for _, p := range parts {
-		totals = append(totals, p.Totals)
-	}
-	return totals
+	return slicex.Map(parts, func(p Part) vote.Totals { return p.Totals })
 }

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
@@ -58,9 +59,7 @@ func ReadAnnex(tx *gorm.DB, m *model.Motion, voters []model.RollVoter) (*evidenc
 		return nil, err
 	}
 	a := &evidence.Annex{Places: evidence.PlacesDigest(voters)}
-	for _, b := range bases {
-		a.Bases = append(a.Bases, evidence.BasisTally(b))
-	}
+	a.Bases = slicex.Map(bases, func(b Basis) evidence.BasisTally { return evidence.BasisTally(b) })
 	silent, err := countSilent(tx, m)
 	if silent != nil {
 		a.Silence = &evidence.Silence{Silence: *m.Silence,

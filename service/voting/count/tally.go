@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
@@ -290,10 +291,7 @@ func (t *Tally) Withheld() (buildings, units []bool) {
 
 // WithheldChannels reports for each voting channel of the tally whether it is hidden, as in Withheld.
 func (t *Tally) WithheldChannels() []bool {
-	totals := make([]vote.Totals, 0, len(t.Channels))
-	for _, c := range t.Channels {
-		totals = append(totals, c.Totals)
-	}
+	totals := slicex.Map(t.Channels, func(c Channel) vote.Totals { return c.Totals })
 	return partsToHide(totals)
 }
 

@@ -5,7 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -52,11 +52,8 @@ func ReadTurnouts(db *gorm.DB, motions []*model.Motion) (map[string]vote.Count, 
 	if err := db.Raw(papersOfAssemblies, assemblyIDs).Scan(&papers).Error; err != nil {
 		return nil, fmt.Errorf("find the spoiled questions of running assemblies: %w", err)
 	}
-	ofVote := make(map[string]vote.Count, len(rows))
-	for _, row := range rows {
-		ofVote[row.MotionID] = row.Count
-	}
-	papersOf := store.GroupBy(papers, func(p *markedPaper) string { return p.MotionID })
+	ofVote := slicex.ToMap(rows, func(row voteTurnout) (string, vote.Count) { return row.MotionID, row.Count })
+	papersOf := slicex.GroupBy(papers, func(p markedPaper) string { return p.MotionID })
 	turnouts := make(map[string]vote.Count, len(motions))
 	for _, m := range motions {
 		turnout := ofVote[m.VoteID()]

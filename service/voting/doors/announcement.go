@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -157,9 +158,7 @@ func (s *Service) draftAnnouncement(db *gorm.DB, m *model.Motion, voters []*Vote
 	m = m.Masked()
 	d := &AnnouncementDraft{Title: "未送达公告：" + m.Title, Body: wordAnnouncement(m, homes, telephone),
 		NeedsReview: slices.Contains(s.Notices.Reviewed, model.Announcement)}
-	for _, v := range voters {
-		d.VoterIDs = append(d.VoterIDs, v.VoterID)
-	}
+	d.VoterIDs = slicex.Map(voters, func(v *VoterService) string { return v.VoterID })
 	return d, nil
 }
 
@@ -246,10 +245,7 @@ func pickVoters(db *gorm.DB, motionID string, voters []*VoterService, ids []stri
 	if err != nil {
 		return nil, err
 	}
-	picked := make(map[string]bool, len(homes))
-	for _, h := range homes {
-		picked[h.voterID] = false
-	}
+	picked := slicex.ToMap(homes, func(h *rollHome) (string, bool) { return h.voterID, false })
 	for i, id := range ids {
 		if _, onRoll := picked[id]; !onRoll {
 			return nil, fault.InvalidField(fmt.Sprintf("body.voter_ids[%d]", i), "名册上没有这位业主，名册可能已更正，请重新预览")

@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -127,10 +128,7 @@ func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
 	const query = `SELECT b.staff_id, b.voter_id FROM roll_voters v
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.open_conflict
 WHERE v.motion_id = ? AND v.id IN ?`
-	var voterIDs []string
-	for _, d := range doors {
-		voterIDs = append(voterIDs, d.ID)
-	}
+	voterIDs := slicex.Map(doors, func(d Door) string { return d.ID })
 	var papers []struct{ StaffID, VoterID string }
 	if err := db.Raw(query, doors[0].MotionID, voterIDs).Scan(&papers).Error; err != nil {
 		return fmt.Errorf("find who entered the papers of motion %s: %w", doors[0].MotionID, err)
@@ -181,11 +179,9 @@ func (s *Service) readDoors(ctx context.Context, motionID string, ids []string) 
 	if err != nil {
 		return nil, err
 	}
-	doors := make([]Door, 0, len(voters))
-	for _, v := range voters {
-		doors = append(doors, Door{RollVoter: v, Participation: ParticipationOf(&v), Properties: properties[v.ID]})
-	}
-	return doors, nil
+	return slicex.Map(voters, func(v model.RollVoter) Door {
+		return Door{RollVoter: v, Participation: ParticipationOf(&v), Properties: properties[v.ID]}
+	}), nil
 }
 
 // ParticipationOf returns whether and through which channel a voter took part. It never reveals the choice.

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -149,10 +150,7 @@ func (s *Service) addressLetters(tx *gorm.DB, m *model.Motion,
 	if err != nil {
 		return nil, nil, err
 	}
-	byID := make(map[string]*sheetVoter, len(voters))
-	for _, v := range voters {
-		byID[v.row.ID] = v
-	}
+	byID := slicex.KeyBy(voters, func(v *sheetVoter) string { return v.row.ID })
 	var mailing document.Mailing
 	if len(m.Questions) > 0 {
 		mailing.Preamble = m.Masked().Text

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
@@ -27,10 +28,7 @@ func (s *Service) RecordOpened(ctx context.Context, m *model.Motion, mine []ball
 	if len(mine) == 0 || m.Stage != model.StagePublished {
 		return nil
 	}
-	ids := make([]string, 0, len(mine))
-	for _, v := range mine {
-		ids = append(ids, v.Voter.ID)
-	}
+	ids := slicex.Map(mine, func(v ballot.OwnVoter) string { return v.Voter.ID })
 	var known, fresh []model.Delivery
 	if err := s.DB.Read(ctx).Raw(alreadyOpened, m.ID, ids).Scan(&known).Error; err != nil {
 		return fmt.Errorf("find what was opened of motion %s: %w", m.ID, err)

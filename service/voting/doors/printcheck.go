@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/registry"
@@ -72,10 +73,7 @@ func (s *Service) namesToPrint(tx *gorm.DB, m *model.Motion, homes []model.RollP
 	}
 	names := map[string][]string{}
 	for chunk := range slices.Chunk(homes, registry.BatchSize) {
-		var ids []string
-		for _, h := range chunk {
-			ids = append(ids, h.PropertyID)
-		}
+		ids := slicex.Map(chunk, func(h model.RollProperty) string { return h.PropertyID })
 		owners, err := registry.ReadLivingOwners(tx, ids...)
 		if err != nil {
 			return nil, err

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -29,10 +30,7 @@ func (s *Service) WarnOfPapers(db *gorm.DB, m *model.Motion, homes []model.RollP
 	if err != nil {
 		return nil, err
 	}
-	ids := make([]string, len(homes))
-	for i := range homes {
-		ids[i] = homes[i].PropertyID
-	}
+	ids := slicex.Map(homes, func(r model.RollProperty) string { return r.PropertyID })
 	owners := registry.Service{Vault: s.Vault, Clock: s.Now}
 	open, err := owners.ReadOpenHints(db, ids)
 	if err != nil {

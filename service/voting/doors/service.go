@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -137,11 +138,7 @@ func readRollHomes(db *gorm.DB, motionID string) (homes []*rollHome, _ error) {
 }
 
 func indexVoters(voters []*VoterService) map[string]*VoterService {
-	byID := make(map[string]*VoterService, len(voters))
-	for _, v := range voters {
-		byID[v.VoterID] = v
-	}
-	return byID
+	return slicex.KeyBy(voters, func(v *VoterService) string { return v.VoterID })
 }
 
 // ServiceTable returns the ballot delivery status (送达) of all voters that the caller may see. If a record of delivery
@@ -218,10 +215,7 @@ func (s *Service) decideService(db *gorm.DB, m *model.Motion, votersQuery string
 	if err != nil {
 		return nil, err
 	}
-	byVoter := make(map[string][]*model.Delivery, len(deliveries))
-	for _, d := range deliveries {
-		byVoter[d.VoterID] = append(byVoter[d.VoterID], d)
-	}
+	byVoter := slicex.GroupBy(deliveries, func(d *model.Delivery) string { return d.VoterID })
 	out := make([]*VoterService, 0, len(voters))
 	for _, v := range voters {
 		var attempts []vote.Attempt

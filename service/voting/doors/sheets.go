@@ -13,6 +13,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/paper"
@@ -126,10 +127,7 @@ func (s *Service) sheetVoters(tx *gorm.DB, motions []*model.Motion, p Printing) 
 		if err != nil {
 			return nil, fmt.Errorf("read the roll of motion %s: %w", m.ID, err)
 		}
-		own := map[string][]model.RollProperty{}
-		for _, h := range properties {
-			own[h.VoterID] = append(own[h.VoterID], h)
-		}
+		own := slicex.GroupBy(properties, func(h model.RollProperty) string { return h.VoterID })
 		for _, row := range rows {
 			if p.Building != "" && row.Building != p.Building || p.Unit != "" && row.Unit != p.Unit {
 				continue
@@ -159,10 +157,7 @@ const rolledInOrder = "SELECT * FROM roll_properties WHERE motion_id = ? ORDER B
 func partAt(v *sheetVoter) count.Part { return count.Part{Building: v.row.Building, Unit: v.row.Unit} }
 
 func homesKey(homes []model.RollProperty) string {
-	ids := make([]string, 0, len(homes))
-	for _, h := range homes {
-		ids = append(ids, h.PropertyID)
-	}
+	ids := slicex.Map(homes, func(h model.RollProperty) string { return h.PropertyID })
 	slices.Sort(ids)
 	return strings.Join(ids, ",")
 }
@@ -252,9 +247,7 @@ func (s *Service) papersOf(tx *gorm.DB, motions []*model.Motion) (document.Paper
 			Text: motion.DraftedText(m), Replaces: m.Contest.ReplacesText,
 			Question: m.Question, Closes: m.ClosesAt, Selection: SelectionOf(m),
 			IsScheme: first.IsPlain() && m.Subject == "scheme", IsRestated: isRestated}
-		for _, item := range m.Items {
-			question.Items = append(question.Items, item.Label)
-		}
+		question.Items = slicex.Map(m.Items, func(item model.Item) string { return item.Label })
 		if question.Form, err = s.questionsOnPaper(tx, m.ID); err != nil {
 			return out, err
 		}
@@ -373,7 +366,7 @@ const heirsName = "已故产权人的继承人"
 // owner recorded as dead by the time of printing is replaced by heirsName, which also stands for the heirs.
 func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed time.Time) (map[string][]string, error) {
 	names := map[string][]string{}
-	for voteID, some := range store.GroupBy(homes, func(h *model.RollProperty) string { return h.MotionID }) {
+	for voteID, some := range slicex.GroupBy(homes, func(h model.RollProperty) string { return h.MotionID }) {
 		for chunk := range slices.Chunk(some, registry.BatchSize) {
 			if err := s.addOwnerNames(tx, names, voteID, chunk, printed); err != nil {
 				return nil, err

@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -77,12 +78,7 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 			}
 		}
 	}
-	for _, l := range all {
-		if l.Homes > 0 || l.Option != "" || !concerned[l.MotionID] {
-			shown = append(shown, l)
-		}
-	}
-	return shown
+	return slicex.Filter(all, func(l BallotLift) bool { return l.Homes > 0 || l.Option != "" || !concerned[l.MotionID] })
 }
 
 // HideShare clears the share and compensation of the voter's homes, and sets SharesHidden.

@@ -8,7 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 )
@@ -46,22 +46,16 @@ func CountPapers(db *gorm.DB, motions ...*model.Motion) (map[string]PaperCount, 
 	if err != nil {
 		return nil, err
 	}
-	linesOf := store.GroupBy(lines, func(r *model.PaperReceipt) string { return r.MotionID })
-	typedOf := store.GroupBy(typed, func(p *typedPaper) string { return p.MotionID })
-	counts := make(map[string]PaperCount, len(motions))
-	for _, m := range motions {
-		counts[m.ID] = newPaperCount(m, linesOf[m.ID], typedOf[m.ID])
-	}
-	return counts, nil
+	linesOf := slicex.GroupBy(lines, func(r model.PaperReceipt) string { return r.MotionID })
+	typedOf := slicex.GroupBy(typed, func(p typedPaper) string { return p.MotionID })
+	return slicex.ToMap(motions, func(m *model.Motion) (string, PaperCount) {
+		return m.ID, newPaperCount(m, linesOf[m.ID], typedOf[m.ID])
+	}), nil
 }
 
 // ListIDs returns the IDs of the motions.
 func ListIDs(motions []*model.Motion) []string {
-	ids := make([]string, len(motions))
-	for i, m := range motions {
-		ids[i] = m.ID
-	}
-	return ids
+	return slicex.Map(motions, func(m *model.Motion) string { return m.ID })
 }
 
 type typedPaper struct {

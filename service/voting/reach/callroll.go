@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -119,10 +120,7 @@ func (s *Service) revealNames(q *queue, chosen *entry) error {
 // readDetails returns a Voter that holds the details of all the given homes: their occupancy, their owners' full
 // contact details and the linked accounts (绑定) that may vote for them.
 func (s *Service) readDetails(db *gorm.DB, m *model.Motion, homes []Home) (details Voter, _ error) {
-	rows := make([]model.RollProperty, len(homes))
-	for i, home := range homes {
-		rows[i] = home.RollProperty
-	}
+	rows := slicex.Map(homes, func(home Home) model.RollProperty { return home.RollProperty })
 	for some := range slices.Chunk(rows, registry.BatchSize) {
 		facts, err := readHomeFacts(db, s.Vault, m, some, s.Now())
 		if err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -144,10 +145,7 @@ func (s *Service) insertCall(tx *gorm.DB, m *model.Motion, session *model.CallSe
 		ID: call.ID, Name: e.Name, Phone: e.Phone, Homes: details.listHomes(), Area: person.Area, NoSMS: noSMS,
 		Bound: len(details.Residents) > 0, HoldSeconds: int(holdLength / time.Second),
 	}
-	homeIDs := make([]string, len(shown.Homes))
-	for i, h := range shown.Homes {
-		homeIDs[i] = h.PropertyID
-	}
+	homeIDs := slicex.Map(shown.Homes, func(h HomeRow) string { return h.PropertyID })
 	if shown.Remarks, err = registry.ReadMaskedRemarks(tx, s.Vault, homeIDs); err != nil {
 		return nil, err
 	}

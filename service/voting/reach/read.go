@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -72,10 +73,7 @@ type homeFacts struct {
 
 func readHomeFacts(db *gorm.DB, v *vault.Vault, m *model.Motion, homes []model.RollProperty,
 	now time.Time) (f homeFacts, err error) {
-	ids := make([]string, len(homes))
-	for i, h := range homes {
-		ids[i] = h.PropertyID
-	}
+	ids := slicex.Map(homes, func(h model.RollProperty) string { return h.PropertyID })
 	if f.contacts, err = registry.ReadContacts(db, v, ids); err != nil {
 		return f, err
 	}

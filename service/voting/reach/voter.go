@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
@@ -80,10 +81,7 @@ func (v *Voter) Absent() bool {
 
 // Label returns the labels of the voter's homes, joined by "、".
 func (v *Voter) Label() string {
-	labels := make([]string, len(v.Homes))
-	for i, h := range v.Homes {
-		labels[i] = h.Label
-	}
+	labels := slicex.Map(v.Homes, func(h Home) string { return h.Label })
 	return strings.Join(labels, "、")
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -141,11 +142,7 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 				e.With = append(e.With, other)
 			}
 		}
-		for _, report := range reports {
-			if report.PropertyID == p.PropertyID {
-				e.Reports = append(e.Reports, report)
-			}
-		}
+		e.Reports = slicex.Filter(reports, func(report model.RollReport) bool { return report.PropertyID == p.PropertyID })
 		out = append(out, e)
 	}
 	return out, nil

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/evidence"
@@ -153,9 +154,6 @@ func (s *Service) saveCorrection(tx *gorm.DB, caller model.Caller, m *model.Moti
 
 // linesNotIn returns the lines that have no identical line in others.
 func linesNotIn(lines, others []evidence.RollLine) []evidence.RollLine {
-	known := make(map[evidence.RollLine]bool, len(others))
-	for _, l := range others {
-		known[l] = true
-	}
+	known := slicex.Set(others)
 	return slices.DeleteFunc(slices.Clone(lines), func(l evidence.RollLine) bool { return known[l] })
 }

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -55,15 +56,12 @@ func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (
 
 // nameOwners sets the masked owner names before and after the correction in each change.
 func (p *correctionPlan) nameOwners(tx *gorm.DB) error {
-	masked := map[string]string{}
 	var voters []model.RollVoter
 	if err := tx.Raw("SELECT id, owners_masked FROM roll_voters WHERE motion_id = ?",
 		p.motion.ID).Scan(&voters).Error; err != nil {
 		return fmt.Errorf("read the voters of motion %s: %w", p.motion.ID, err)
 	}
-	for _, v := range voters {
-		masked[v.ID] = v.OwnersMasked
-	}
+	masked := slicex.ToMap(voters, func(v model.RollVoter) (string, string) { return v.ID, v.OwnersMasked })
 	for i := range p.changes {
 		c := &p.changes[i]
 		at := slices.IndexFunc(p.before, func(h model.RollProperty) bool { return h.PropertyID == c.PropertyID })

@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 )
@@ -124,17 +125,10 @@ func HomesByVoter(db *gorm.DB, voters []model.RollVoter) (map[string][]model.Rol
 	if len(voters) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, 0, len(voters))
-	for _, v := range voters {
-		ids = append(ids, v.ID)
-	}
+	ids := slicex.Map(voters, func(v model.RollVoter) string { return v.ID })
 	var rows []model.RollProperty
 	if err := db.Raw(propertiesOfVoters, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the properties of %d voters: %w", len(voters), err)
 	}
-	properties := make(map[string][]model.RollProperty, len(voters))
-	for _, p := range rows {
-		properties[p.VoterID] = append(properties[p.VoterID], p)
-	}
-	return properties, nil
+	return slicex.GroupBy(rows, func(p model.RollProperty) string { return p.VoterID }), nil
 }

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -40,10 +41,7 @@ func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 	if len(r.omitted) == 0 {
 		return nil
 	}
-	labels := make([]string, len(r.omitted))
-	for i, o := range r.omitted {
-		labels[i] = o.Label
-	}
+	labels := slicex.Map(r.omitted, func(o model.RollOmission) string { return o.Label })
 	return []motion.Remark{motion.NewRemark("homes_retired", "%d 户已经注销，不计入名册，结果公告中将写明：%s",
 		len(labels), strings.Join(labels, "、"))}
 }

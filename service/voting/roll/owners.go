@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/vault"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -98,11 +99,7 @@ func (all Owners) AreOffRoll() bool { return len(all) > 0 && len(all.OnRoll()) =
 
 // IDs returns the owners' ids.
 func (all Owners) IDs() []string {
-	ids := make([]string, len(all))
-	for i, o := range all {
-		ids[i] = o.ID
-	}
-	return ids
+	return slicex.Map(all, func(o Owner) string { return o.ID })
 }
 
 func (all Owners) filter(keep func(Owner) bool) Owners {

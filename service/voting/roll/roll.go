@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -94,11 +95,7 @@ func ownersByHome(tx *gorm.DB, m *model.Motion) (map[string][]model.Owner, error
 	if err := tx.Raw(fmt.Sprintf(rollOwners, scopeColumn[m.ScopeType]), m.ScopeID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the owners of motion %s: %w", m.ID, err)
 	}
-	owners := make(map[string][]model.Owner)
-	for _, o := range rows {
-		owners[o.PropertyID] = append(owners[o.PropertyID], o)
-	}
-	return owners, nil
+	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), nil
 }
 
 // composeRoll groups the homes into voters. keysOf returns the keys of a home's owners; see vote.Part.
@@ -155,10 +152,7 @@ func (r *Roll) admitVoter(row *model.RollVoter, voter vote.Voter, homes map[stri
 }
 
 func rollProperty(h rollHome, owners []model.Owner) model.RollProperty {
-	ids := make([]string, 0, len(owners))
-	for _, o := range owners {
-		ids = append(ids, o.ID)
-	}
+	ids := slicex.Map(owners, func(o model.Owner) string { return o.ID })
 	return model.RollProperty{
 		PropertyID: h.ID, Label: h.Label, Building: h.Building, Unit: h.Unit, Use: h.Use,
 		Area: h.Area, AreaSource: h.AreaSource, Incomplete: h.Incomplete, OwnerIDs: strings.Join(ids, ","),
@@ -233,10 +227,7 @@ func LinesOf(tx *gorm.DB, motionID string, voters []model.RollVoter) ([]evidence
 	if err := tx.Raw(rolledProperties, motionID).Scan(&properties).Error; err != nil {
 		return nil, fmt.Errorf("read the homes on the roll of motion %s: %w", motionID, err)
 	}
-	own := map[string][]model.RollProperty{}
-	for _, p := range properties {
-		own[p.VoterID] = append(own[p.VoterID], p)
-	}
+	own := slicex.GroupBy(properties, func(p model.RollProperty) string { return p.VoterID })
 	lines := make([]evidence.RollLine, 0, len(voters))
 	for i := range voters {
 		lines = append(lines, rollLine(&voters[i], own[voters[i].ID]))

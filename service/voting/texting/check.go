@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	provider "gongdi/internal/sms"
 	"gongdi/model"
 	"gongdi/service/support/sms"
@@ -84,10 +85,7 @@ func (s *Service) readVoters(db *gorm.DB, m *model.Motion, messages []sms.Messag
 	if len(messages) == 0 {
 		return nil, nil
 	}
-	ids := make([]string, len(messages))
-	for i, message := range messages {
-		ids[i] = message.ID
-	}
+	ids := slicex.Map(messages, func(message sms.Message) string { return message.ID })
 	var links []smsVoter
 	if err := db.Where("run_id = ? AND message_id IN ?", messages[0].RunID, ids).Find(&links).Error; err != nil {
 		return nil, fmt.Errorf("read the voters of SMS: %w", err)

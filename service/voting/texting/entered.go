@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
@@ -105,10 +106,7 @@ func (s *Service) listUnboundNumbers(tx *gorm.DB, run *sms.Run, voterID string) 
 	if err != nil {
 		return nil, err
 	}
-	var homes []string
-	for _, c := range contacts {
-		homes = append(homes, c.PropertyID)
-	}
+	homes := slicex.Map(contacts, func(c reach.Contact) string { return c.PropertyID })
 	bound, err := registry.ListBoundOwnerIDs(tx, homes, s.Now())
 	if err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -164,11 +165,7 @@ func queryVoters(db *gorm.DB, query string, args ...any) (map[string]bool, error
 	if err := db.Raw(query, args...).Scan(&ids).Error; err != nil {
 		return nil, fmt.Errorf("find the voters whom an SMS reached: %w", err)
 	}
-	reached := make(map[string]bool, len(ids))
-	for _, id := range ids {
-		reached[id] = true
-	}
-	return reached, nil
+	return slicex.Set(ids), nil
 }
 
 // Sent is an SMS that was handed to the provider for a voter.
