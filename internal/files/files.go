@@ -140,11 +140,8 @@ func attachUploads(tx *gorm.DB, about model.About, ids []string, location string
 			return fault.InvalidField(fmt.Sprintf("%s[%d]", location, i), "没有找到上传的文件")
 		}
 	}
-	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE id IN ?", about.Type, about.ID, ids).Error
-	if err != nil {
-		return fmt.Errorf("attach uploads to %s %s: %w", about.Type, about.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "attach uploads to "+about.Type+" "+about.ID,
+		"UPDATE files SET about_type = ?, about_id = ? WHERE id IN ?", about.Type, about.ID, ids)
 }
 
 func canAttach(f model.File, caller model.Caller, about model.About) bool {
@@ -162,12 +159,9 @@ func DetachExcept(tx *gorm.DB, about model.About, ids []string) error {
 
 // Move transfers the attached files of one record to another record. The files whose ids are in stay are not moved.
 func Move(tx *gorm.DB, from, to model.About, stay ...string) error {
-	err := tx.Exec("UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ? AND id NOT IN ?",
-		to.Type, to.ID, from.Type, from.ID, append([]string{""}, stay...)).Error
-	if err != nil {
-		return fmt.Errorf("move the files of %s %s: %w", from.Type, from.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "move the files of "+from.Type+" "+from.ID,
+		"UPDATE files SET about_type = ?, about_id = ? WHERE about_type = ? AND about_id = ? AND id NOT IN ?", to.Type, to.ID,
+		from.Type, from.ID, append([]string{""}, stay...))
 }
 
 // IDs returns the ids of the files attached to a record, in upload order.
@@ -214,18 +208,13 @@ func IDsOf(db *gorm.DB, aboutType string, ids []string) (map[string][]string, er
 
 // ListOf returns the files attached to any of the given records of one type, in upload order.
 func ListOf(db *gorm.DB, aboutType string, ids []string) ([]model.File, error) {
-	var rows []model.File
 	if len(ids) == 0 {
 		return nil, nil
 	}
 	// The + before created_at stops SQLite from using an index for the ordering, which would make it read all files of
 	// that object type.
-	err := db.Raw("SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY +created_at, id", aboutType,
-		ids).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the files of each %s: %w", aboutType, err)
-	}
-	return rows, nil
+	return store.All[model.File](db, "the files of each "+aboutType,
+		"SELECT * FROM files WHERE about_type = ? AND about_id IN ? ORDER BY +created_at, id", aboutType, ids)
 }
 
 // AboutOf returns the record to which a file is attached. It returns fault.ErrNotFound if the file is not attached.
@@ -240,11 +229,8 @@ func AboutOf(db *gorm.DB, id string) (model.About, error) {
 
 // IsPicture reports whether an upload is a picture.
 func IsPicture(db *gorm.DB, id string) (is bool, err error) {
-	err = db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND media_type LIKE 'image/%'", id).Scan(&is).Error
-	if err != nil {
-		return false, fmt.Errorf("find upload %s: %w", id, err)
-	}
-	return is, nil
+	return store.Value[bool](db, "upload "+id, "SELECT COUNT(*) > 0 FROM files WHERE id = ? AND media_type LIKE 'image/%'",
+		id)
 }
 
 func (s *Service) fileOf(ctx context.Context, about model.About, id string) (*model.File, error) {
@@ -273,28 +259,19 @@ const discarded = "(discarded)"
 
 // ListWanted returns all uploads that are not marked for removal.
 func ListWanted(db *gorm.DB) (all []model.File, _ error) {
-	if err := db.Raw("SELECT * FROM files WHERE about_type <> ?", discarded).Scan(&all).Error; err != nil {
-		return nil, fmt.Errorf("list the uploads: %w", err)
-	}
-	return all, nil
+	return store.All[model.File](db, "the uploads", "SELECT * FROM files WHERE about_type <> ?", discarded)
 }
 
 // IsWanted reports whether an uploaded file is recorded in the database and is not marked for removal.
 func IsWanted(db *gorm.DB, id string) (is bool, _ error) {
-	err := db.Raw("SELECT COUNT(*) > 0 FROM files WHERE id = ? AND about_type <> ?", id, discarded).Scan(&is).Error
-	if err != nil {
-		return false, fmt.Errorf("find upload %s: %w", id, err)
-	}
-	return is, nil
+	return store.Value[bool](db, "upload "+id, "SELECT COUNT(*) > 0 FROM files WHERE id = ? AND about_type <> ?", id,
+		discarded)
 }
 
 // Discard marks the files attached to a record for removal. Call it in the transaction that deletes the record.
 func Discard(tx *gorm.DB, about model.About) error {
-	if err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND about_id = ?", discarded, about.Type,
-		about.ID).Error; err != nil {
-		return fmt.Errorf("give up the files of %s %s: %w", about.Type, about.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "give up the files of "+about.Type+" "+about.ID,
+		"UPDATE files SET about_type = ? WHERE about_type = ? AND about_id = ?", discarded, about.Type, about.ID)
 }
 
 // looseFor is the age from which an unattached upload is removed. It counts from the time of the upload.

@@ -52,9 +52,6 @@ func (s *Service) Store(ctx context.Context, m NewFile) (*model.File, error) {
 
 // DiscardWhere marks for removal the files that are attached to records of aboutType and match an SQL condition.
 func DiscardWhere(tx *gorm.DB, aboutType, condition string) error {
-	err := tx.Exec("UPDATE files SET about_type = ? WHERE about_type = ? AND "+condition, discarded, aboutType).Error
-	if err != nil {
-		return fmt.Errorf("give up files of the type %s: %w", aboutType, err)
-	}
-	return nil
+	return store.Exec(tx, "give up files of the type "+aboutType,
+		"UPDATE files SET about_type = ? WHERE about_type = ? AND "+condition, discarded, aboutType)
 }

@@ -24,11 +24,8 @@ const standingItems = `SELECT * FROM assessment_items WHERE period = ? AND area_
 ORDER BY at, id`
 
 func itemsOf(db *gorm.DB, period, area string) (map[model.Assessed][]model.AssessmentItem, error) {
-	var rows []model.AssessmentItem
-	if err := db.Raw(standingItems, period, area).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the items of %s: %w", period, err)
-	}
-	return slicex.GroupBy(rows, func(r model.AssessmentItem) model.Assessed { return r.Assessed }), nil
+	rows, err := store.All[model.AssessmentItem](db, "the items of "+period, standingItems, period, area)
+	return slicex.GroupBy(rows, func(r model.AssessmentItem) model.Assessed { return r.Assessed }), err
 }
 
 // Items lists the manual bonuses and deductions (加减分) of an assessment period (考核), including cancelled ones. It
@@ -37,12 +34,8 @@ func (s *Service) Items(ctx context.Context, caller model.Caller, p assess.Perio
 	if profile, err := county.ReadProfile(s.DB.Read(ctx)); err != nil || profile.HideRanks {
 		return nil, err
 	}
-	var rows []model.AssessmentItem
 	query := "SELECT * FROM assessment_items WHERE period = ? AND area_code = ? ORDER BY at, id"
-	if err := s.DB.Read(ctx).Raw(query, p.Name, tableArea(caller)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the items of %s: %w", p.Name, err)
-	}
-	return rows, nil
+	return store.All[model.AssessmentItem](s.DB.Read(ctx), "the items of "+p.Name, query, p.Name, tableArea(caller))
 }
 
 // AddItem adds or deducts points by hand (加减分) in the assessment of a community or department, with a reason. If the

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
@@ -48,13 +49,8 @@ func (m *member) hasSeat() bool { return m.LeftOn == "" && m.Office != model.Off
 
 // ListBodies returns the residents' bodies (committees and groups) of the given estates, newest first.
 func ListBodies(tx *gorm.DB, estateIDs ...string) ([]model.ResidentBody, error) {
-	var bodies []model.ResidentBody
-	err := tx.Raw("SELECT * FROM resident_bodies WHERE estate_id IN ? ORDER BY set_up_on DESC, id DESC", estateIDs).
-		Scan(&bodies).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the bodies of estates: %w", err)
-	}
-	return bodies, nil
+	return store.All[model.ResidentBody](tx, "the bodies of estates",
+		"SELECT * FROM resident_bodies WHERE estate_id IN ? ORDER BY set_up_on DESC, id DESC", estateIDs)
 }
 
 func (s *Service) readRecords(tx *gorm.DB, e *model.Estate) (r *records, err error) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
@@ -124,15 +125,10 @@ func (d *runningStep) insertHandlers(helpers []string) error {
 				State: model.PartAssigned, At: d.at})
 		}
 	}
-	if err := d.tx.Create(&parts).Error; err != nil {
-		return fmt.Errorf("assign case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Create(d.tx, "assign case "+c.ID, &parts)
 }
 
 func (d *runningStep) deleteHandlers() error {
-	if err := d.tx.Exec("DELETE FROM complaint_handlers WHERE complaint_id = ?", d.c.ID).Error; err != nil {
-		return fmt.Errorf("end the parts of case %s: %w", d.c.ID, err)
-	}
-	return nil
+	return store.Exec(d.tx, "end the parts of case "+d.c.ID, "DELETE FROM complaint_handlers WHERE complaint_id = ?",
+		d.c.ID)
 }

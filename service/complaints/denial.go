@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -50,8 +49,5 @@ func (s *Service) FindAnswerDenial(ctx context.Context, residentID, responseID s
 
 func findAnswerDenial(db *gorm.DB, residentID, responseID string) (id string, _ error) {
 	const query = "SELECT id FROM complaints WHERE resident_id = ? AND response_id = ? LIMIT 1"
-	if err := db.Raw(query, residentID, responseID).Scan(&id).Error; err != nil {
-		return "", fmt.Errorf("find the denial of response %s: %w", responseID, err)
-	}
-	return id, nil
+	return store.Value[string](db, "the denial of response "+responseID, query, residentID, responseID)
 }

@@ -115,12 +115,8 @@ func (d *runningStep) refuseCase() error {
 // advanceLead records in complaint_handlers how far the case's lead department (主办) has got, such as signed for or
 // answered.
 func (d *runningStep) advanceLead(to model.HandlerState) error {
-	err := d.tx.Exec("UPDATE complaint_handlers SET state = ?, at = ? WHERE complaint_id = ? AND lead_part = ?", to, d.at,
-		d.c.ID, true).Error
-	if err != nil {
-		return fmt.Errorf("move the lead's part in case %s: %w", d.c.ID, err)
-	}
-	return nil
+	return store.Exec(d.tx, "move the lead's part in case "+d.c.ID,
+		"UPDATE complaint_handlers SET state = ?, at = ? WHERE complaint_id = ? AND lead_part = ?", to, d.at, d.c.ID, true)
 }
 
 // returnToStreet hands a case back from its department to the street (退单), and records the clause on departmental

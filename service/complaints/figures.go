@@ -334,10 +334,7 @@ const supportsSince = "c.filed_at >= ? AND c.kind IN ('complaint', 'help') AND c
 func FindSupportingCase(db *gorm.DB, estateID string, since time.Time, nth int) (filed time.Time, _ error) {
 	const query = "SELECT c.filed_at FROM complaints c WHERE c.estate_id = ? AND " + supportsSince +
 		" ORDER BY c.filed_at DESC LIMIT 1 OFFSET ?"
-	if err := db.Raw(query, estateID, since, nth-1).Scan(&filed).Error; err != nil {
-		return filed, fmt.Errorf("find the cases of estate %s: %w", estateID, err)
-	}
-	return filed, nil
+	return store.Value[time.Time](db, "the cases of estate "+estateID, query, estateID, since, nth-1)
 }
 
 const casesByCategory = `SELECT category_code AS code, COUNT(*) AS n FROM complaints

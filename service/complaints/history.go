@@ -1,22 +1,19 @@
 package complaints
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 )
 
 // readHistory returns the steps of a case in their order, still encrypted.
 func readHistory(db *gorm.DB, id string) (steps []model.ComplaintStep, _ error) {
-	err := db.Raw("SELECT * FROM complaint_steps WHERE complaint_id = ? ORDER BY number", id).Scan(&steps).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the steps of case %s: %w", id, err)
-	}
-	return steps, nil
+	return store.All[model.ComplaintStep](db, "the steps of case "+id,
+		"SELECT * FROM complaint_steps WHERE complaint_id = ? ORDER BY number", id)
 }
 
 // findLastStep returns the latest step of a kind that was not withdrawn, or nil.

@@ -122,10 +122,8 @@ func (d *runningStep) joinByTap(danger model.Danger) error {
 }
 
 func countJoins(db *gorm.DB, id string) (n int64, _ error) {
-	if err := db.Raw("SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", id).Scan(&n).Error; err != nil {
-		return 0, fmt.Errorf("count who joined case %s: %w", id, err)
-	}
-	return n, nil
+	return store.Value[int64](db, "the count of who joined case "+id,
+		"SELECT COUNT(*) FROM complaint_joins WHERE complaint_id = ?", id)
 }
 
 // AddNote adds a supervision note (督办意见) to a case. The note is hidden from the resident.

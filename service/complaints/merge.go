@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -200,9 +201,7 @@ func (s *Service) joinCase(tx *gorm.DB, c *model.Complaint, residentID string, o
 	if n > 0 || c.ResidentID == residentID {
 		return nil
 	}
-	if err := tx.Exec("INSERT INTO complaint_joins (complaint_id, resident_id, at, origin) VALUES (?, ?, ?, ?)",
-		c.ID, residentID, s.Now(), origin).Error; err != nil {
-		return fmt.Errorf("join case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "join case "+c.ID,
+		"INSERT INTO complaint_joins (complaint_id, resident_id, at, origin) VALUES (?, ?, ?, ?)", c.ID, residentID, s.Now(),
+		origin)
 }

@@ -1,7 +1,6 @@
 package complaints
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -35,11 +34,8 @@ func joinOf(tx *gorm.DB, c *model.Complaint, caller model.Caller, now time.Time)
 
 // neighboursOf returns the IDs of the residents who joined a case and may still see it.
 func neighboursOf(tx *gorm.DB, c *model.Complaint, now time.Time) ([]string, error) {
-	var rows []model.ComplaintJoin
-	if err := tx.Raw(joinsOf+" ORDER BY j.resident_id", c.ID, now).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read who joined case %s: %w", c.ID, err)
-	}
-	return slicex.Map(rows, func(j model.ComplaintJoin) string { return j.ResidentID }), nil
+	rows, err := store.All[model.ComplaintJoin](tx, "who joined case "+c.ID, joinsOf+" ORDER BY j.resident_id", c.ID, now)
+	return slicex.Map(rows, func(j model.ComplaintJoin) string { return j.ResidentID }), err
 }
 
 // asksNeighbour reports whether a case awaits the rating of a neighbour who joined it. That is so from the answer until
@@ -78,11 +74,8 @@ func (d *runningStep) rateAsNeighbour() error {
 func (d *runningStep) rateJoined(c *model.Complaint) error {
 	const rate = `UPDATE complaint_joins SET stars = ?, resolved = ?, rating_words = ?, rated_at = ?
 WHERE complaint_id = ? AND resident_id = ?`
-	if err := d.tx.Exec(rate, d.act.Stars, d.act.Resolved, d.Vault.Encrypt(ratingWords, d.act.Words), d.at, c.ID,
-		d.caller.ID).Error; err != nil {
-		return fmt.Errorf("rate case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Exec(d.tx, "rate case "+c.ID, rate, d.act.Stars, d.act.Resolved,
+		d.Vault.Encrypt(ratingWords, d.act.Words), d.at, c.ID, d.caller.ID)
 }
 
 // stepsForNeighbours are the case steps whose text is also shown to neighbours who joined the case.

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/county"
@@ -33,10 +34,7 @@ type PaperHandler struct {
 // readParts returns the handler rows of a case, one per department, with the lead department first.
 func readParts(db *gorm.DB, id string) (parts []model.ComplaintHandler, _ error) {
 	const query = "SELECT * FROM complaint_handlers WHERE complaint_id = ? ORDER BY lead_part DESC, department_code"
-	if err := db.Raw(query, id).Scan(&parts).Error; err != nil {
-		return nil, fmt.Errorf("read the parts of case %s: %w", id, err)
-	}
-	return parts, nil
+	return store.All[model.ComplaintHandler](db, "the parts of case "+id, query, id)
 }
 
 // listPaperHandlers returns the departments that handle a complaint case on paper, because they currently have no staff

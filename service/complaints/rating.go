@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -30,10 +31,8 @@ func (d *runningStep) awaitRatings() error {
 	}
 	c.RatedAt = nil
 	c.CallBack = model.NotCalledBack
-	if err := d.tx.Exec("UPDATE complaint_joins SET rated_at = NULL WHERE complaint_id = ?", c.ID).Error; err != nil {
-		return fmt.Errorf("await new ratings of case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Exec(d.tx, "await new ratings of case "+c.ID,
+		"UPDATE complaint_joins SET rated_at = NULL WHERE complaint_id = ?", c.ID)
 }
 
 // ratingOf formats a resident's rating as Chinese text: resolved or not, and the stars if any were given.

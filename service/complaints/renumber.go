@@ -1,8 +1,7 @@
 package complaints
 
 import (
-	"fmt"
-
+	"gongdi/internal/store"
 	"gongdi/service/registry/places"
 	"gongdi/service/support/endings"
 )
@@ -16,11 +15,8 @@ func FollowBuildingLabel() endings.Consequence {
 		if err != nil || before == "" || after != buildingIn(after) { // Cases store only numbered buildings.
 			return err
 		}
-		if err := r.Tx.Exec("UPDATE complaints SET building = ? WHERE estate_id = ? AND building = ?",
-			after, r.EstateID, before).Error; err != nil {
-			return fmt.Errorf("renumber the building of cases: %w", err)
-		}
-		return nil
+		return store.Exec(r.Tx, "renumber the building of cases",
+			"UPDATE complaints SET building = ? WHERE estate_id = ? AND building = ?", after, r.EstateID, before)
 	}
 	return endings.Consequence{Tables: "complaints", Apply: follow, Revert: follow}
 }

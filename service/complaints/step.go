@@ -486,10 +486,7 @@ func (s *Service) appendStep(tx *gorm.DB, c *model.Complaint, step *model.Compla
 	step.ComplaintID = c.ID
 	step.Number = last + 1
 	step.Words = s.Vault.Encrypt(stepWords, words)
-	if err := tx.Create(step).Error; err != nil {
-		return fmt.Errorf("note a step of case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Create(tx, "note a step of case "+c.ID, step)
 }
 
 const areaName = "SELECT name FROM areas WHERE code = ?"

@@ -81,10 +81,8 @@ func (d *runningStep) addUnchecked(addition model.Unchecked) error {
 
 func storeUnchecked(tx *gorm.DB, c *model.Complaint) error {
 	const update = "UPDATE complaints SET unchecked_kind = ?, unchecked_since = ?, unchecked_count = ? WHERE id = ?"
-	if err := tx.Exec(update, c.Unchecked.Kind, c.Unchecked.Since, c.Unchecked.Count, c.ID).Error; err != nil {
-		return fmt.Errorf("store the unchecked reports of case %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "store the unchecked reports of case "+c.ID, update, c.Unchecked.Kind, c.Unchecked.Since,
+		c.Unchecked.Count, c.ID)
 }
 
 // RuleOutDanger records that a clerk has listened to or looked at a case's recordings and photos that came without any

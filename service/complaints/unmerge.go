@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -55,10 +56,8 @@ func (s *Service) UnmergeCase(ctx context.Context, caller model.Caller, id, reas
 }
 
 func listMergedInto(db *gorm.DB, id string) (merged []model.Complaint, _ error) {
-	if err := db.Raw("SELECT * FROM complaints WHERE merged_into = ? ORDER BY id", id).Scan(&merged).Error; err != nil {
-		return nil, fmt.Errorf("find the cases merged into %s: %w", id, err)
-	}
-	return merged, nil
+	return store.All[model.Complaint](db, "the cases merged into "+id,
+		"SELECT * FROM complaints WHERE merged_into = ? ORDER BY id", id)
 }
 
 // releaseHost is used when the merge (并案) of a case A into a case B is undone. It takes from B what B gained from A:

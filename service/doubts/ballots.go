@@ -2,11 +2,11 @@ package doubts
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/authority"
 )
@@ -70,11 +70,10 @@ func isOvertaken(db *gorm.DB, d *Doubt, v *model.RollVoter) (bool, error) {
 	if v.Choice == "" {
 		return false, nil
 	}
-	var id string
-	err := db.Raw("SELECT id FROM ballots WHERE motion_id = ? AND voter_id = ? AND version = ?", v.MotionID, v.ID,
-		v.CurrentVersion).Scan(&id).Error
+	id, err := store.Value[string](db, "the standing ballot of voter "+v.ID,
+		"SELECT id FROM ballots WHERE motion_id = ? AND voter_id = ? AND version = ?", v.MotionID, v.ID, v.CurrentVersion)
 	if err != nil {
-		return false, fmt.Errorf("read the standing ballot of voter %s: %w", v.ID, err)
+		return false, err
 	}
 	return !slices.Contains(d.ListActIDs(), id), nil
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -142,11 +143,7 @@ func checkOneOfStreet(r *endings.Run) error {
 func listStreetAccounts(db *gorm.DB, area string) ([]string, error) {
 	const query = `SELECT id FROM staff WHERE role = 'street' AND area_code = ? AND disabled_at IS NULL
 AND unconfirmed_by = ''`
-	var ids []string
-	if err := db.Raw(query, model.StreetOf(area)).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("list the accounts of the street: %w", err)
-	}
-	return ids, nil
+	return store.All[string](db, "the accounts of the street", query, model.StreetOf(area))
 }
 
 // needsSecondToStrike reports whether a second clerk (复核人) must confirm a ruling that a disputed ballot, signature or

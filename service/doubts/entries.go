@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
@@ -104,11 +105,7 @@ func (e *entries) listDeniers(d *Doubt) []string {
 }
 
 func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {
-	var homes []string
-	if err := db.Raw(registry.HomesEverBound+" AND relation = 'owner'", residentID).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("find the homes of a resident: %w", err)
-	}
-	return homes, nil
+	return store.All[string](db, "the homes of a resident", registry.HomesEverBound+" AND relation = 'owner'", residentID)
 }
 
 // listOwn returns the paper ballots, signatures and other acts that staff entered for a resident's homes, latest first.

@@ -44,11 +44,10 @@ func (s *Service) backfillPlan(tx *gorm.DB, history *endings.Service, planID str
 	if err != nil {
 		return err
 	}
-	var rows []model.LiftSettlement
-	err = tx.Raw("SELECT * FROM lift_settlements WHERE plan_id = ? AND lift_end IS NULL ORDER BY number", planID).
-		Scan(&rows).Error
+	rows, err := store.All[model.LiftSettlement](tx, "the settlements of lift plan "+planID,
+		"SELECT * FROM lift_settlements WHERE plan_id = ? AND lift_end IS NULL ORDER BY number", planID)
 	if err != nil {
-		return fmt.Errorf("read the settlements of lift plan %s: %w", planID, err)
+		return err
 	}
 	events, err := listEndingsOfPlan(tx, history, a.Plan())
 	if err != nil {

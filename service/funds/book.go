@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -59,10 +60,7 @@ func (s *Service) insertSides(tx *gorm.DB, v *model.Voucher, what []bookingSide,
 			Source: v.Source, Kind: kind, Debit: one.debit, Credit: one.credit, OnDate: on, PledgeID: v.PledgeID, At: s.Now(),
 		})
 	}
-	if err := tx.Create(&lines).Error; err != nil {
-		return fmt.Errorf("book voucher %s: %w", v.ID, err)
-	}
-	return nil
+	return store.Create(tx, "book voucher "+v.ID, &lines)
 }
 
 // checkStillAllowed repeats, at booking time, the checks whose result may have changed since the voucher was entered,
@@ -95,11 +93,8 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 	case drawn > balance:
 		return ErrAboveBalance.WithExtra("at_most_fen", int64(balance))
 	}
-	if err := tx.Exec("UPDATE maintenance_balances SET balance = balance - ? WHERE property_id = ?", drawn,
-		v.PropertyID).Error; err != nil {
-		return fmt.Errorf("draw on the maintenance fund of home %s: %w", v.PropertyID, err)
-	}
-	return nil
+	return store.Exec(tx, "draw on the maintenance fund of home "+v.PropertyID,
+		"UPDATE maintenance_balances SET balance = balance - ? WHERE property_id = ?", drawn, v.PropertyID)
 }
 
 // reverseSides returns the given booking sides with debit and credit swapped, so that they cancel the originals.

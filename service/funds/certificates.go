@@ -196,7 +196,7 @@ AND kind IN ('receipt', 'refund') ORDER BY on_date, checked_at, id`
 // readBookedVouchers returns the booked receipts and refunds of the given pledges, by pledge id.
 func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Voucher, error) {
 	ids := slicex.Map(of, func(p PledgeView) string { return p.ID })
-	rows, err := store.ScanByIDs[model.Voucher](db, "what came in for pledges", movedForPledges, ids)
+	rows, err := store.AllByIDs[model.Voucher](db, "what came in for pledges", movedForPledges, ids)
 	return slicex.GroupBy(rows, func(v model.Voucher) string { return v.PledgeID }), err
 }
 

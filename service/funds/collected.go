@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
@@ -97,13 +98,10 @@ func (s *Service) SetPromise(tx *gorm.DB, c *model.Collection, pledgeID string, 
 		return err
 	}
 	// MySQL assigns from left to right, so the old promise must be read first.
-	err = tx.Exec(`UPDATE pledges SET said_paid_on = CASE WHEN ? OR promised = ? THEN said_paid_on ELSE '' END,
-promised = ?, stage = ?, due_on = ?, updated_at = ? WHERE id = ?`,
-		rest > 0 || c.EndedAt != nil, promised, promised, stage, due, s.Now(), pledgeID).Error
-	if err != nil {
-		return fmt.Errorf("update pledge %s: %w", pledgeID, err)
-	}
-	return nil
+	return store.Exec(tx, "update pledge "+pledgeID,
+		`UPDATE pledges SET said_paid_on = CASE WHEN ? OR promised = ? THEN said_paid_on ELSE '' END,
+promised = ?, stage = ?, due_on = ?, updated_at = ? WHERE id = ?`, rest > 0 || c.EndedAt != nil, promised, promised,
+		stage, due, s.Now(), pledgeID)
 }
 
 // enterCollected enters a receipt or a refund of a home in a collection (筹资). The caller must have locked the ledger.

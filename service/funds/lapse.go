@@ -107,12 +107,9 @@ func (s *Service) CarryOver(tx *gorm.DB, p *lifts.Plan, homes []string) error {
 	if err := s.LockLedger(tx, liftOf(p.Plan.ID)); err != nil {
 		return err
 	}
-	err := tx.Exec("UPDATE pledges SET plan_version = ? WHERE lapse = '' AND property_id IN ? AND "+pledgesOfPlan,
-		p.As.Version, homes, p.Plan.ID).Error
-	if err != nil {
-		return fmt.Errorf("carry over the pledges to lift plan %s: %w", p.Plan.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "carry over the pledges to lift plan "+p.Plan.ID,
+		"UPDATE pledges SET plan_version = ? WHERE lapse = '' AND property_id IN ? AND "+pledgesOfPlan, p.As.Version, homes,
+		p.Plan.ID)
 }
 
 // FollowShares updates the homes' pledges (认缴) to match the lift plan p: each valid pledge gets the amount of its
@@ -161,8 +158,6 @@ func storeParts(tx *gorm.DB, pledgeID string, parts []model.PledgePart) error {
 
 // EverReceivedFor implements lifts.Pledges. It returns the amount received for a lift plan, without deducting refunds.
 func (s *Service) EverReceivedFor(tx *gorm.DB, planID string) (received quantity.Fen, _ error) {
-	if err := tx.Raw(receivedForPlan+" AND kind = 'receipt'", planID).Scan(&received).Error; err != nil {
-		return 0, fmt.Errorf("add up the receipts of lift plan %s: %w", planID, err)
-	}
-	return received, nil
+	return store.Value[quantity.Fen](tx, "the sum of the receipts of lift plan "+planID,
+		receivedForPlan+" AND kind = 'receipt'", planID)
 }

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -70,11 +71,10 @@ func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]Le
 	if err := db.Raw("SELECT COUNT(*) "+lines, args...).Scan(&total).Error; err != nil {
 		return nil, 0, fmt.Errorf("count a ledger: %w", err)
 	}
-	var rows []LedgerEntry
-	err := db.Raw(bookedLines+lines+inOrder+" LIMIT ? OFFSET ?"+withPapers+inOrder,
-		append(args, limit, offset)...).Scan(&rows).Error
+	rows, err := store.All[LedgerEntry](db, "a ledger", bookedLines+lines+inOrder+" LIMIT ? OFFSET ?"+withPapers+inOrder,
+		append(args, limit, offset)...)
 	if err != nil {
-		return nil, 0, fmt.Errorf("list a ledger: %w", err)
+		return nil, 0, err
 	}
 	for i := range rows {
 		if rows[i].CalledBy, err = s.Vault.Decrypt(PledgeName, rows[i].CalledBy); err != nil {
@@ -179,11 +179,7 @@ func totalsOf(db *gorm.DB, f Filter, by GroupBy) ([]Total, error) {
 		query, args = f.applyTo(totals[by])
 		query += " GROUP BY 1 ORDER BY 1"
 	}
-	var rows []Total
-	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("add up a ledger by %s: %w", by, err)
-	}
-	return rows, nil
+	return store.All[Total](db, fmt.Sprintf("the sum of a ledger by %s", by), query, args...)
 }
 
 // Overview summarises the pledged, received and spent amounts of a lift or estate. Everybody concerned with that lift
@@ -214,13 +210,8 @@ func (s *Service) OverviewOf(ctx context.Context, of model.Purpose) (*Overview, 
 
 // VouchersOf lists the vouchers of a pledge, the oldest first.
 func (s *Service) VouchersOf(ctx context.Context, pledgeID string) ([]model.Voucher, error) {
-	var rows []model.Voucher
-	err := s.DB.Read(ctx).Raw("SELECT * FROM vouchers WHERE pledge_id = ? ORDER BY entered_at, id",
-		pledgeID).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the vouchers of pledge %s: %w", pledgeID, err)
-	}
-	return rows, nil
+	return store.All[model.Voucher](s.DB.Read(ctx), "the vouchers of pledge "+pledgeID,
+		"SELECT * FROM vouchers WHERE pledge_id = ? ORDER BY entered_at, id", pledgeID)
 }
 
 const unbalancedVouchers = `SELECT voucher_id FROM ledger_lines GROUP BY voucher_id HAVING SUM(debit) <> SUM(credit)

@@ -114,12 +114,8 @@ WHERE p.property_id = ? AND t.source = ? AND p.stage <> 'withdrawn' AND p.id <> 
 // pledgedFrom returns how much the home of the pledge p has promised from one funding source, such as the housing fund
 // (公积金), in its other pledges (认缴). Only the pledges that match the SQL condition where are summed.
 func pledgedFrom(tx *gorm.DB, source model.Source, p *PledgeView, where string, args ...any) (quantity.Fen, error) {
-	var sum quantity.Fen
-	err := tx.Raw(pledgedBySource+where, append([]any{p.PropertyID, source, p.ID}, args...)...).Scan(&sum).Error
-	if err != nil {
-		return 0, fmt.Errorf("add up what home %s has pledged: %w", p.PropertyID, err)
-	}
-	return sum, nil
+	return store.Value[quantity.Fen](tx, "the sum of what home "+p.PropertyID+" has pledged", pledgedBySource+where,
+		append([]any{p.PropertyID, source, p.ID}, args...)...)
 }
 
 // withinSubsidy returns ErrAboveSubsidy if a new pledge of government money would take a lift's total subsidy above its
@@ -221,15 +217,8 @@ func (s *Service) BalanceOf(ctx context.Context, propertyID string) (*model.Main
 }
 
 func readBalance(db *gorm.DB, propertyID string) (*model.MaintenanceBalance, error) {
-	var rows []model.MaintenanceBalance
-	if err := db.Raw("SELECT * FROM maintenance_balances WHERE property_id = ?",
-		propertyID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the maintenance fund of home %s: %w", propertyID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return &rows[0], nil
+	return store.First[model.MaintenanceBalance](db, "the maintenance fund of home "+propertyID,
+		"SELECT * FROM maintenance_balances WHERE property_id = ?", propertyID)
 }
 
 // HomeBalance is a home with its recorded maintenance fund; Balance is nil when none is recorded.
@@ -257,11 +246,10 @@ func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int
 // HomeArea returns the area code of a home. It returns fault.ErrNotFound if the home does not exist or lies outside the
 // caller's area.
 func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID string) (string, error) {
-	var areas []string
-	err := s.DB.Read(ctx).Raw("SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?",
-		propertyID).Scan(&areas).Error
+	areas, err := store.All[string](s.DB.Read(ctx), "home "+propertyID,
+		"SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?", propertyID)
 	if err != nil {
-		return "", fmt.Errorf("find home %s: %w", propertyID, err)
+		return "", err
 	}
 	if len(areas) == 0 || !caller.Covers(areas[0]) {
 		return "", fault.ErrNotFound

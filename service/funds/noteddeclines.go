@@ -82,10 +82,8 @@ WHERE property_id = ? AND subject_id = ? AND plan_version = ? AND ending_id = ''
 // DropDeclineNote deletes a clerk's note that a home declines to pay. Call it when the home gives its own answer, so
 // that the note does not apply again if that answer is later withdrawn or lapses.
 func DropDeclineNote(tx *gorm.DB, propertyID, subjectID string, planVersion int) error {
-	if err := tx.Exec("DELETE "+noteOfHome, propertyID, subjectID, planVersion).Error; err != nil {
-		return fmt.Errorf("drop the noted decline of home %s: %w", propertyID, err)
-	}
-	return nil
+	return store.Exec(tx, "drop the noted decline of home "+propertyID, "DELETE "+noteOfHome, propertyID, subjectID,
+		planVersion)
 }
 
 // EndDeclineNotes runs when an owner's sale or death is recorded (变更登记). It deactivates clerks' notes that the home

@@ -43,11 +43,8 @@ var (
 // accountsOf returns the bank accounts into which the given pledges are paid, by purpose id.
 func accountsOf(tx *gorm.DB, rows []model.Pledge) (map[string]model.PayAccount, error) {
 	ids := slicex.Map(rows, func(p model.Pledge) string { return p.PurposeID })
-	var ledgers []model.Ledger
-	if err := tx.Raw(accounts, ids).Scan(&ledgers).Error; err != nil {
-		return nil, fmt.Errorf("read where households pay: %w", err)
-	}
-	return slicex.ToMap(ledgers, func(l model.Ledger) (string, model.PayAccount) { return l.PurposeID, l.PayAccount }), nil
+	ledgers, err := store.All[model.Ledger](tx, "where households pay", accounts, ids)
+	return slicex.ToMap(ledgers, func(l model.Ledger) (string, model.PayAccount) { return l.PurposeID, l.PayAccount }), err
 }
 
 // PayAccountOf returns the bank account (收款账户) into which households pay for a lift or estate. The account is empty
@@ -80,12 +77,8 @@ type WaitingAccount struct {
 // non-empty purposeID limits the list to that lift or estate.
 func (s *Service) WaitingAccounts(ctx context.Context, caller model.Caller,
 	purposeID string) ([]WaitingAccount, error) {
-	var rows []WaitingAccount
-	err := s.DB.Read(ctx).Raw(accountsWaiting, access.Area(caller.AreaCode), purposeID, purposeID).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the accounts that wait for a check: %w", err)
-	}
-	return rows, nil
+	return store.All[WaitingAccount](s.DB.Read(ctx), "the accounts that wait for a check", accountsWaiting,
+		access.Area(caller.AreaCode), purposeID, purposeID)
 }
 
 // FindWaitingAccount returns a receiving bank account that awaits a second person's check. It returns fault.ErrNotFound

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/messages"
@@ -107,10 +108,7 @@ func (s *Service) ChangeVoucherPayer(r *endings.Run) error {
 	v := c.voucher
 	r.Describe("%s%s的 %s 元（凭证号 %s）由 %s 改记到 %s 名下，出资证明随之改变；已出具的证明请收回", v.OnDate.Words(),
 		VoucherWords[v.Kind], v.Amount, v.Reference, c.describe(c.payerOf(c.pledge, v)), c.describe(c.to))
-	if err := r.Tx.Exec("UPDATE vouchers SET payer = ? WHERE id = ?", c.to, v.ID).Error; err != nil {
-		return fmt.Errorf("change the payer of voucher %s: %w", v.ID, err)
-	}
-	return nil
+	return store.Exec(r.Tx, "change the payer of voucher "+v.ID, "UPDATE vouchers SET payer = ? WHERE id = ?", c.to, v.ID)
 }
 
 // ChangePledgePayer changes who pays a pledge (认缴) and receives its refunds. Staff use it to record who pays a home's

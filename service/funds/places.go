@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -121,10 +122,7 @@ WHERE estate_id = @estate AND property_id IN @homes`
 // labels to their pledges. Bank statements are matched by these labels.
 func FollowHomeLabels() endings.Consequence {
 	follow := func(r *endings.Run) error {
-		if err := r.Tx.Exec(relabelPledges, subjectArgs(r)).Error; err != nil {
-			return fmt.Errorf("renumber the pledges of %s: %w", r.SubjectID, err)
-		}
-		return nil
+		return store.Exec(r.Tx, "renumber the pledges of "+r.SubjectID, relabelPledges, subjectArgs(r))
 	}
 	return endings.Consequence{Tables: "pledges", Apply: follow, Revert: follow}
 }

@@ -112,13 +112,8 @@ func (s *Service) RaiseOf(ctx context.Context, caller model.Caller, id string) (
 
 // Raises returns the payments into a home's maintenance fund account, oldest first.
 func (s *Service) Raises(ctx context.Context, propertyID string) ([]model.FundRaise, error) {
-	var rows []model.FundRaise
-	err := s.DB.Read(ctx).Raw("SELECT * FROM fund_raises WHERE property_id = ? ORDER BY entered_at, id", propertyID).
-		Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the refills of home %s: %w", propertyID, err)
-	}
-	return rows, nil
+	return store.All[model.FundRaise](s.DB.Read(ctx), "the refills of home "+propertyID,
+		"SELECT * FROM fund_raises WHERE property_id = ? ORDER BY entered_at, id", propertyID)
 }
 
 // CheckRaise performs the second person's check (复核) of a payment into a home's maintenance fund (续筹), and books it. It
@@ -153,12 +148,9 @@ func (s *Service) addToBalance(tx *gorm.DB, caller model.Caller, r *model.FundRa
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
 		return fmt.Errorf("open the maintenance fund of home %s: %w", r.PropertyID, err)
 	}
-	err := tx.Exec(`UPDATE maintenance_balances SET balance = balance + ?, updated_by = ?, updated_at = ?
-WHERE property_id = ?`, r.Amount, caller.ID, s.Now(), r.PropertyID).Error
-	if err != nil {
-		return fmt.Errorf("raise the maintenance fund of home %s: %w", r.PropertyID, err)
-	}
-	return nil
+	return store.Exec(tx, "raise the maintenance fund of home "+r.PropertyID,
+		`UPDATE maintenance_balances SET balance = balance + ?, updated_by = ?, updated_at = ?
+WHERE property_id = ?`, r.Amount, caller.ID, s.Now(), r.PropertyID)
 }
 
 func (s *Service) takeBack(tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
@@ -181,11 +173,8 @@ func (s *Service) takeBack(tx *gorm.DB, caller model.Caller, r *model.FundRaise)
 	if err := s.addToBalance(tx, caller, &back); err != nil {
 		return err
 	}
-	if err := tx.Exec("UPDATE fund_raises SET stage = ?, slot = id WHERE id = ?", model.VoucherReversed,
-		first.ID).Error; err != nil {
-		return fmt.Errorf("reverse raised money %s: %w", first.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "reverse raised money "+first.ID, "UPDATE fund_raises SET stage = ?, slot = id WHERE id = ?",
+		model.VoucherReversed, first.ID)
 }
 
 // RejectRaise rejects an entered payment into a home's maintenance fund (续筹), for example because it does not match the
@@ -235,10 +224,7 @@ func (s *Service) decideRaiseInTx(ctx context.Context, caller model.Caller, id, 
 func (s *Service) decideRaise(tx *gorm.DB, caller model.Caller, r *model.FundRaise, stage model.VoucherStage) error {
 	now := s.Now()
 	r.Stage, r.CheckedBy, r.CheckedAt = stage, caller.ID, &now
-	err := tx.Exec("UPDATE fund_raises SET stage = ?, slot = ?, checked_by = ?, checked_at = ? WHERE id = ?", stage,
-		r.Slot, caller.ID, now, r.ID).Error
-	if err != nil {
-		return fmt.Errorf("decide on raised money %s: %w", r.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "decide on raised money "+r.ID,
+		"UPDATE fund_raises SET stage = ?, slot = ?, checked_by = ?, checked_at = ? WHERE id = ?", stage, r.Slot, caller.ID,
+		now, r.ID)
 }

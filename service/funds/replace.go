@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -209,11 +210,8 @@ func reducePledge(tx *gorm.DB, old *earlierPledge, stays func(model.PledgePart) 
 }
 
 func withdrawPledge(tx *gorm.DB, pledgeID string, at time.Time) error {
-	if err := tx.Exec("UPDATE pledges SET stage = 'withdrawn', said_paid_on = '', updated_at = ? WHERE id = ?", at,
-		pledgeID).Error; err != nil {
-		return fmt.Errorf("withdraw pledge %s: %w", pledgeID, err)
-	}
-	return nil
+	return store.Exec(tx, "withdraw pledge "+pledgeID,
+		"UPDATE pledges SET stage = 'withdrawn', said_paid_on = '', updated_at = ? WHERE id = ?", at, pledgeID)
 }
 
 // FollowSignature sets a home's pledge to the share that it signed for in the lift agreement. Money already paid on
@@ -311,8 +309,5 @@ WHERE purpose_type = 'lift' AND purpose_id = ? AND account = 'funds'`
 
 // ReceivedFor returns the amount received for a lift plan, less refunds.
 func (s *Service) ReceivedFor(tx *gorm.DB, planID string) (received quantity.Fen, err error) {
-	if err := tx.Raw(receivedForPlan, planID).Scan(&received).Error; err != nil {
-		return 0, fmt.Errorf("add up what came in for lift plan %s: %w", planID, err)
-	}
-	return received, nil
+	return store.Value[quantity.Fen](tx, "the sum of what came in for lift plan "+planID, receivedForPlan, planID)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
@@ -141,11 +142,10 @@ func (s *Service) NotifyOfBalance(tx *gorm.DB, a *LiftAccount, line *SettledLine
 // (结算) of the lift outdated, it reinstates that account in place of any account confirmed since. If homes agreed to pay
 // extra (补交) after the annulment, those agreements do not carry over.
 func (s *Service) restoreSettlement(tx *gorm.DB, planID string, annulment *model.Ending) error {
-	var ids []string
-	err := tx.Raw("SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID,
-		annulment.ID).Scan(&ids).Error
+	ids, err := store.All[string](tx, "the earlier settlement of lift plan "+planID,
+		"SELECT id FROM lift_settlements WHERE plan_id = ? AND lapsed_by = ? ORDER BY number", planID, annulment.ID)
 	if err != nil {
-		return fmt.Errorf("find the earlier settlement of lift plan %s: %w", planID, err)
+		return err
 	}
 	if len(ids) == 0 {
 		const revoke = `UPDATE top_ups SET revoked_at = ? WHERE revoked_at IS NULL AND accepted_on >= ?

@@ -54,11 +54,8 @@ func (s *Service) ReportPaid(ctx context.Context, caller model.Caller, of *model
 // storeSaidPaid stores the date on which a resident reported a pledge as paid (我交了). It does not change updated_at,
 // which is the date of the promise.
 func storeSaidPaid(tx *gorm.DB, pledgeID string, day quantity.Date) error {
-	err := tx.Exec("UPDATE pledges SET said_paid_on = ? WHERE id = ? AND said_paid_on <> ?", day, pledgeID, day).Error
-	if err != nil {
-		return fmt.Errorf("store whether pledge %s is said to be paid: %w", pledgeID, err)
-	}
-	return nil
+	return store.Exec(tx, "store whether pledge "+pledgeID+" is said to be paid",
+		"UPDATE pledges SET said_paid_on = ? WHERE id = ? AND said_paid_on <> ?", day, pledgeID, day)
 }
 
 const answerSaidPaid = "UPDATE vouchers SET said_paid_on = ? WHERE said_paid_on = '' AND "

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -32,10 +33,7 @@ var RememberSellers = endings.Consequence{
 }
 
 func findPledges(tx *gorm.DB, where string, args ...any) (rows []model.Pledge, _ error) {
-	if err := tx.Raw("SELECT * FROM pledges WHERE "+where+" ORDER BY id", args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find pledges: %w", err)
-	}
-	return rows, nil
+	return store.All[model.Pledge](tx, "pledges", "SELECT * FROM pledges WHERE "+where+" ORDER BY id", args...)
 }
 
 // PassOnShares returns the handler that deals with a home's pledges (认缴) when its sale is recorded (变更登记). It runs

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -140,11 +141,8 @@ func isSettled(tx *gorm.DB, of model.Purpose) (bool, error) {
 	if of.Type != model.ForLift {
 		return false, nil
 	}
-	var n int
-	if err := tx.Raw("SELECT COUNT(*) "+confirmedSettlement, of.ID).Scan(&n).Error; err != nil {
-		return false, fmt.Errorf("look for a settlement of lift plan %s: %w", of.ID, err)
-	}
-	return n > 0, nil
+	n, err := store.Value[int](tx, "a settlement of lift plan "+of.ID, "SELECT COUNT(*) "+confirmedSettlement, of.ID)
+	return n > 0, err
 }
 
 // applySettlement loads row, the lift's confirmed settlement (结算), into a.Confirmed. It fills in the payments made so

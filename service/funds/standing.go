@@ -274,7 +274,7 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 
 func partsOf(tx *gorm.DB, ids []string) (map[string][]model.PledgePart, error) {
 	const query = "SELECT * FROM pledge_parts WHERE pledge_id IN ? ORDER BY pledge_id, source"
-	rows, err := store.ScanByIDs[model.PledgePart](tx, "the parts of pledges", query, ids)
+	rows, err := store.AllByIDs[model.PledgePart](tx, "the parts of pledges", query, ids)
 	return slicex.GroupBy(rows, func(part model.PledgePart) string { return part.PledgeID }), err
 }
 

@@ -30,7 +30,7 @@ func markSuperseded(tx *gorm.DB, byPledge map[string]sums) error {
 		}
 	}
 	const query = "SELECT p.id FROM pledges p WHERE p.id IN ? AND " + hasSuccessor
-	ids, err := store.ScanByIDs[string](tx, "the successors of refunded pledges", query, refunded)
+	ids, err := store.AllByIDs[string](tx, "the successors of refunded pledges", query, refunded)
 	for _, id := range ids {
 		s := byPledge[id]
 		s.superseded = true

@@ -51,7 +51,7 @@ func askForLatestPledge(tx *gorm.DB, all []PledgeView) error {
 			unsigned = append(unsigned, p.ID)
 		}
 	}
-	ids, err := store.ScanByIDs[string](tx, "the pledges to other variants", pledgedAgainSince, unsigned)
+	ids, err := store.AllByIDs[string](tx, "the pledges to other variants", pledgedAgainSince, unsigned)
 	for i := range all {
 		if slices.Contains(ids, all[i].ID) {
 			all[i].Standing.NotAsked = NotAskedOtherVariant

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -16,11 +17,10 @@ var RevokeExports = registry.FollowEstate("jobs", func(r *endings.Run, m registr
 	if model.IsWithinArea(m.To.AreaCode, m.From.AreaCode) {
 		return nil
 	}
-	var ids []string
-	err := r.Tx.Raw("SELECT id FROM jobs WHERE area_code = ? AND stage IN ('running', 'done')",
-		m.From.AreaCode).Scan(&ids).Error
+	ids, err := store.All[string](r.Tx, "the exports of community "+m.From.AreaCode,
+		"SELECT id FROM jobs WHERE area_code = ? AND stage IN ('running', 'done')", m.From.AreaCode)
 	if err != nil {
-		return fmt.Errorf("find the exports of community %s: %w", m.From.AreaCode, err)
+		return err
 	}
 	for _, id := range ids {
 		err := r.Tx.Exec("UPDATE jobs SET stage = 'expired', file_id = '', lease_until = NULL WHERE id = ?", id).Error

@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/figurelog"
@@ -18,10 +19,7 @@ WHERE v.motion_id = ? AND p.stage = ? ORDER BY p.id`
 
 // listVotedPlans returns the open lift plans whose current version a motion votes on.
 func listVotedPlans(tx *gorm.DB, motionID string) (plans []votedPlan, _ error) {
-	if err := tx.Raw(plansOfMotion, motionID, model.LiftOpen).Scan(&plans).Error; err != nil {
-		return nil, fmt.Errorf("find the lift plans of motion %s: %w", motionID, err)
-	}
-	return plans, nil
+	return store.All[votedPlan](tx, "the lift plans of motion "+motionID, plansOfMotion, motionID, model.LiftOpen)
 }
 
 // ReviewDecision runs when the decision of the motion m is no longer valid. For each open lift plan that depends on

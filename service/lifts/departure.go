@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -54,15 +55,11 @@ type titledSignature struct {
 }
 
 func findSignatures(r *endings.Run, where string, args ...any) ([]titledSignature, error) {
-	var rows []titledSignature
-	err := r.Tx.Raw(`SELECT s.*, v.title FROM lift_plans p CROSS JOIN lift_signatures s ON s.plan_id = p.id
+	return store.All[titledSignature](r.Tx, "the signatures of homes",
+		`SELECT s.*, v.title FROM lift_plans p CROSS JOIN lift_signatures s ON s.plan_id = p.id
 JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version
 WHERE p.estate_id = ? AND `+where+" ORDER BY s.plan_id, s.property_id, s.at, s.id",
-		append([]any{r.EstateID}, args...)...).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("find the signatures of homes: %w", err)
-	}
-	return rows, nil
+		append([]any{r.EstateID}, args...)...)
 }
 
 func isSamePlan(a, b titledSignature) bool { return a.PlanID == b.PlanID }

@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
 )
@@ -73,10 +74,8 @@ func (s *Service) ListVersionsWithDrawing(ctx context.Context, planID, fileID st
 }
 
 func listAllVersions(db *gorm.DB, planID string) (versions []model.LiftPlanVersion, _ error) {
-	if err := db.Raw("SELECT * FROM lift_plan_versions WHERE plan_id = ?", planID).Scan(&versions).Error; err != nil {
-		return nil, fmt.Errorf("list the versions of lift plan %s: %w", planID, err)
-	}
-	return versions, nil
+	return store.All[model.LiftPlanVersion](db, "the versions of lift plan "+planID,
+		"SELECT * FROM lift_plan_versions WHERE plan_id = ?", planID)
 }
 
 // FindPublicisedVersion returns the lift plan version that a publicity notice (公示) is about, or nil if there is none.

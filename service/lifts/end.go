@@ -1,11 +1,10 @@
 package lifts
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting"
 )
@@ -51,8 +50,5 @@ UNION SELECT ending_id FROM lift_signatures WHERE plan_id = @plan`
 // as a vote's annulment, that made its signatures lapse or become invalid. The list may also contain an empty string
 // and the plan's own id.
 func ListCitedIDs(tx *gorm.DB, planID string) (ids []string, _ error) {
-	if err := tx.Raw(citedByPlan, map[string]any{"plan": planID}).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("list the votes and endings of lift plan %s: %w", planID, err)
-	}
-	return ids, nil
+	return store.All[string](tx, "the votes and endings of lift plan "+planID, citedByPlan, map[string]any{"plan": planID})
 }

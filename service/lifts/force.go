@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -171,12 +172,8 @@ func (s *Service) storeForce(tx *gorm.DB, state *State) (err error) {
 			return err
 		}
 	}
-	err = tx.Exec("UPDATE lift_plan_versions SET came_into_force = ? WHERE plan_id = ? AND version = ?", came,
-		p.Plan.ID, p.As.Version).Error
-	if err != nil {
-		return fmt.Errorf("store whether lift plan %s came into force: %w", p.Plan.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "store whether lift plan "+p.Plan.ID+" came into force",
+		"UPDATE lift_plan_versions SET came_into_force = ? WHERE plan_id = ? AND version = ?", came, p.Plan.ID, p.As.Version)
 }
 
 // lostTie reports whether a lift plan has passed its vote and is fully signed, but is still not in force (生效). That

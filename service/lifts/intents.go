@@ -163,14 +163,7 @@ func (in *Intents) Shown() bool { return in.Answers >= MinAnswersShown }
 const campaignOfUnit = "SELECT * FROM lift_campaigns WHERE unit_id = ?"
 
 func readCampaign(tx *gorm.DB, unitID string) (*model.LiftCampaign, error) {
-	var rows []model.LiftCampaign
-	if err := tx.Raw(campaignOfUnit, unitID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the campaign of unit %s: %w", unitID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return &rows[0], nil
+	return store.First[model.LiftCampaign](tx, "the campaign of unit "+unitID, campaignOfUnit, unitID)
 }
 
 // Start starts a stairwell's campaign for a lift (发起): its owners are asked for their opinions, and it appears in the

@@ -170,9 +170,5 @@ FROM properties p JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.
 AND ` + registry.NotRetired + ` ORDER BY p.sort_key, p.id`
 
 func homesOf(tx *gorm.DB, unitID string) ([]home, error) {
-	var rows []home
-	if err := tx.Raw(homesOfUnit, unitID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the homes of unit %s: %w", unitID, err)
-	}
-	return rows, nil
+	return store.All[home](tx, "the homes of unit "+unitID, homesOfUnit, unitID)
 }

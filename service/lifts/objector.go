@@ -3,7 +3,6 @@ package lifts
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/registry"
@@ -53,10 +53,7 @@ func (s *Service) FindObjectingHome(ctx context.Context, caller model.Caller, pl
 const variantsBeside = "SELECT o.* FROM lift_plans p JOIN lift_plans o ON o.unit_id = p.unit_id WHERE p.id = ?"
 
 func listVariantsBeside(db *gorm.DB, planID string) (plans []model.LiftPlan, _ error) {
-	if err := db.Raw(variantsBeside, planID).Scan(&plans).Error; err != nil {
-		return nil, fmt.Errorf("list the variants beside lift plan %s: %w", planID, err)
-	}
-	return plans, nil
+	return store.All[model.LiftPlan](db, "the variants beside lift plan "+planID, variantsBeside, planID)
 }
 
 // FindVoteClose returns the earliest closing time of the running votes on the current version of any lift plan of the

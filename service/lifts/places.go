@@ -2,11 +2,11 @@ package lifts
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/share"
 	"gongdi/service/registry"
@@ -25,11 +25,10 @@ WHERE s.plan_id = l.id AND s.version = l.version AND s.property_id IN @homes )) 
 // readPlansOfPlace returns the open lift plans that concern the home or estate that the change record (变更登记) r is
 // about.
 func readPlansOfPlace(r *endings.Run) ([]*Plan, error) {
-	var rows []model.LiftPlan
 	args := map[string]any{"estate": r.EstateID, "homes": registry.HomesAt(r.EstateID, r.SubjectID)}
-	err := r.Tx.Raw(openPlansOfPlace, args).Scan(&rows).Error
+	rows, err := store.All[model.LiftPlan](r.Tx, "the lift plans of "+r.SubjectID, openPlansOfPlace, args)
 	if err != nil {
-		return nil, fmt.Errorf("list the lift plans of %s: %w", r.SubjectID, err)
+		return nil, err
 	}
 	plans := make([]*Plan, len(rows))
 	for i := range rows {

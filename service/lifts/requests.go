@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -81,10 +82,7 @@ func (s *State) RequestText(kind model.LiftPaper, propertyID string) string {
 func SignsByPhone(db *gorm.DB, propertyID string) (can bool, _ error) {
 	const query = "SELECT EXISTS (SELECT 1 FROM properties p WHERE p.id = ? AND p.tenure <> ? AND " +
 		registry.NotRetired + ")"
-	if err := db.Raw(query, propertyID, model.TenureOrganisation).Scan(&can).Error; err != nil {
-		return false, fmt.Errorf("read the tenure of home %s: %w", propertyID, err)
-	}
-	return can, nil
+	return store.Value[bool](db, "the tenure of home "+propertyID, query, propertyID, model.TenureOrganisation)
 }
 
 const (
@@ -121,10 +119,7 @@ func (s *Service) requestSignatures(tx *gorm.DB, state *State) error {
 	if len(changed) == 0 {
 		return nil
 	}
-	if err := tx.Exec(flipAsked, v.PlanID, v.Version, changed).Error; err != nil {
-		return fmt.Errorf("store who was asked to sign lift plan %s: %w", v.PlanID, err)
-	}
-	return nil
+	return store.Exec(tx, "store who was asked to sign lift plan "+v.PlanID, flipAsked, v.PlanID, v.Version, changed)
 }
 
 func (s *Service) sendRequest(tx *gorm.DB, state *State, h *HomeState) error {

@@ -1,9 +1,9 @@
 package lifts
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 // IsRunning is the SQL condition that lift plan l is not withdrawn and has not completed its last step.
@@ -16,8 +16,5 @@ WHERE p.id = ? AND ` + IsRunning
 // IsRunningAt reports whether a home's stairwell has a lift plan that is not withdrawn and has not completed its last
 // step.
 func IsRunningAt(db *gorm.DB, propertyID string) (running bool, _ error) {
-	if err := db.Raw(runningAtHome, propertyID).Scan(&running).Error; err != nil {
-		return false, fmt.Errorf("find the lift plans of home %s: %w", propertyID, err)
-	}
-	return running, nil
+	return store.Value[bool](db, "the lift plans of home "+propertyID, runningAtHome, propertyID)
 }

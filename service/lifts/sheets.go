@@ -44,10 +44,7 @@ WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.endin
 ORDER BY s.position, g.id`
 
 func readWaitingLines(tx *gorm.DB, planIDs ...string) (lines []SheetLine, _ error) {
-	if err := tx.Raw(waitingLines, planIDs).Scan(&lines).Error; err != nil {
-		return nil, fmt.Errorf("read the unchecked papers of lift plans %v: %w", planIDs, err)
-	}
-	return lines, nil
+	return store.All[SheetLine](tx, fmt.Sprintf("the unchecked papers of lift plans %v", planIDs), waitingLines, planIDs)
 }
 
 // ListWaitingSheets returns the paper signature sheets of the given lift plans that await their second check.

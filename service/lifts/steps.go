@@ -243,9 +243,6 @@ AND (w.begun_on <> '' OR w.done_on <> ''))`
 
 // AreWorksRecorded reports whether a lift plan's construction step, or any later step, has a date.
 func AreWorksRecorded(tx *gorm.DB, planID string) (isRecorded bool, _ error) {
-	err := tx.Raw("SELECT "+WorksRecorded+" FROM lift_plans p WHERE p.id = ?", planID).Scan(&isRecorded).Error
-	if err != nil {
-		return false, fmt.Errorf("find the works of lift plan %s: %w", planID, err)
-	}
-	return isRecorded, nil
+	return store.Value[bool](tx, "the works of lift plan "+planID,
+		"SELECT "+WorksRecorded+" FROM lift_plans p WHERE p.id = ?", planID)
 }

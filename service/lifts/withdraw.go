@@ -143,10 +143,7 @@ WHERE p.unit_id IN ? AND p.stage = 'withdrawn' ORDER BY p.updated_at DESC, p.id 
 
 // ListWithdrawn returns the withdrawn lift plans of some stairwells, the latest first.
 func (s *Service) ListWithdrawn(ctx context.Context, unitIDs ...string) (plans []WithdrawnPlan, _ error) {
-	if err := s.DB.Read(ctx).Raw(withdrawnPlans, unitIDs).Scan(&plans).Error; err != nil {
-		return nil, fmt.Errorf("list the withdrawn lift plans: %w", err)
-	}
-	return plans, nil
+	return store.All[WithdrawnPlan](s.DB.Read(ctx), "the withdrawn lift plans", withdrawnPlans, unitIDs)
 }
 
 // DropWithdrawal discards a pending request to withdraw a lift plan; the plan stays open.

@@ -156,11 +156,8 @@ func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing)
 
 // AttendanceCount returns the number of a meeting's attendees. Other residents may see only this number.
 func (s *Service) AttendanceCount(ctx context.Context, meetingID string) (count int64, err error) {
-	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ?",
-		meetingID).Scan(&count).Error; err != nil {
-		return 0, fmt.Errorf("count who came to meeting %s: %w", meetingID, err)
-	}
-	return count, nil
+	return store.Value[int64](s.DB.Read(ctx), "the count of who came to meeting "+meetingID,
+		"SELECT COUNT(*) FROM meeting_attendees WHERE meeting_id = ?", meetingID)
 }
 
 // meetingsForHomes is the FROM and WHERE clause for the meetings that residents may see, given audience ids and the

@@ -137,11 +137,8 @@ func (s *Service) revertObjection(tx *gorm.DB, step *model.ObjectionStep) error 
 	if len(latest) < 2 || latest[0].ID != step.ID {
 		return corrections.NewFinalError("只能撤销这件异议的最后一步")
 	}
-	err := tx.Exec("UPDATE objections SET status = ? WHERE id = ?", latest[1].Status, step.ObjectionID).Error
-	if err != nil {
-		return fmt.Errorf("revert objection %s: %w", step.ObjectionID, err)
-	}
-	return nil
+	return store.Exec(tx, "revert objection "+step.ObjectionID, "UPDATE objections SET status = ? WHERE id = ?",
+		latest[1].Status, step.ObjectionID)
 }
 
 // SuggestionRecord returns the correction form (更正) for the office's answer to a resident's suggestion (意见建议). Staff

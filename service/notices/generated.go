@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -43,10 +42,7 @@ func (s *Service) AnnounceUnserved(ctx context.Context, tx *gorm.DB, caller mode
 // first. Drafts and withdrawn notices are included.
 func ListOfUnserved(db *gorm.DB, motionID string) (rows []model.Notice, _ error) {
 	const query = "SELECT * FROM notices WHERE about_type = ? AND about_id = ? ORDER BY created_at, id"
-	if err := db.Raw(query, aboutService, motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the announcements of motion %s: %w", motionID, err)
-	}
-	return rows, nil
+	return store.All[model.Notice](db, "the announcements of motion "+motionID, query, aboutService, motionID)
 }
 
 // CleanUpUnserved cleans up, when a vote ends, the notices that list the voters who could not be given their ballot

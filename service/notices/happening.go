@@ -2,9 +2,9 @@ package notices
 
 import (
 	"context"
-	"fmt"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -21,13 +21,9 @@ AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY 
 // the earliest first. It includes those that have not ended and that begin before the given time.
 func (s *Service) Disruptions(ctx context.Context, audiences []string, before time.Time) ([]model.Notice, error) {
 	db, now := s.DB.Read(ctx), s.Now()
-	var rows []model.Notice
 	today := quantity.DateOf(now).Start().UTC()
-	err := db.Raw(disruptionsForHomes, audiences, audiences, now, before.UTC(), now, today).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list outages and works: %w", err)
-	}
-	return rows, nil
+	return store.All[model.Notice](db, "outages and works", disruptionsForHomes, audiences, audiences, now, before.UTC(),
+		now, today)
 }
 
 const latestAnnouncement = `SELECT * FROM notices WHERE about_type = ? AND about_id = ? AND kind = 'announcement'
@@ -42,12 +38,6 @@ func (s *Service) LatestAnnouncement(ctx context.Context, caller model.Caller,
 	if err != nil || len(audiences) == 0 {
 		return nil, err
 	}
-	var rows []model.Notice
-	if err := db.Raw(latestAnnouncement, about.Type, about.ID, s.Now(), audiences).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the announcement about %s %s: %w", about.Type, about.ID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return &rows[0], nil
+	return store.First[model.Notice](db, "the announcement about "+about.Type+" "+about.ID, latestAnnouncement, about.Type,
+		about.ID, s.Now(), audiences)
 }

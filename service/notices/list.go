@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"fmt"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -32,10 +31,6 @@ func (s *Service) listNotices(ctx context.Context, from string, args []any, orde
 
 // Versions returns all versions of a notice's text, the earliest first.
 func (s *Service) Versions(ctx context.Context, id string) ([]model.NoticeVersion, error) {
-	var rows []model.NoticeVersion
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM notice_versions WHERE notice_id = ? ORDER BY version",
-		id).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the versions of notice %s: %w", id, err)
-	}
-	return rows, nil
+	return store.All[model.NoticeVersion](s.DB.Read(ctx), "the versions of notice "+id,
+		"SELECT * FROM notice_versions WHERE notice_id = ? ORDER BY version", id)
 }

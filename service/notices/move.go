@@ -2,13 +2,13 @@ package notices
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
 	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -76,10 +76,7 @@ func (s *Service) moveNotice(tx *gorm.DB, n *model.Notice, r *model.NoticeRevisi
 		return err
 	}
 	const move = "UPDATE meetings SET starts_at = ?, ends_at = ? WHERE id = ?"
-	if err := tx.Exec(move, m.StartsAt, m.EndsAt, m.ID).Error; err != nil {
-		return fmt.Errorf("move meeting %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "move meeting "+m.ID, move, m.StartsAt, m.EndsAt, m.ID)
 }
 
 // findMovedMeeting returns the meeting that notice n announces, with its start and end changed to the times in the

@@ -30,17 +30,12 @@ func (s *Service) notifyAudience(tx *gorm.DB, n *model.Notice, text string, from
 		return err
 	}
 	b := model.Broadcast{ID: store.NewID(), NoticeID: n.ID, Text: store.FitColumn(text, 200), MadeAt: from}
-	if err := tx.Create(&b).Error; err != nil {
-		return fmt.Errorf("leave word of notice %s: %w", n.ID, err)
-	}
-	return nil
+	return store.Create(tx, "leave word of notice "+n.ID, &b)
 }
 
 func dropBroadcasts(tx *gorm.DB, noticeID string) error {
-	if err := tx.Exec("DELETE FROM broadcasts WHERE notice_id = ? AND done_at IS NULL", noticeID).Error; err != nil {
-		return fmt.Errorf("drop word of notice %s: %w", noticeID, err)
-	}
-	return nil
+	return store.Exec(tx, "drop word of notice "+noticeID,
+		"DELETE FROM broadcasts WHERE notice_id = ? AND done_at IS NULL", noticeID)
 }
 
 // newNotification builds the inbox message and push about a notice for its audience.

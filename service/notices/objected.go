@@ -63,11 +63,10 @@ func (s *Service) withSteps(db *gorm.DB, to []ObjectionView, ids []string) error
 	if len(ids) == 0 {
 		return nil
 	}
-	var steps []model.ObjectionStep
-	err := db.Raw("SELECT * FROM objection_steps WHERE objection_id IN ? ORDER BY objection_id, number",
-		ids).Scan(&steps).Error
+	steps, err := store.All[model.ObjectionStep](db, "the steps of objections",
+		"SELECT * FROM objection_steps WHERE objection_id IN ? ORDER BY objection_id, number", ids)
 	if err != nil {
-		return fmt.Errorf("read the steps of objections: %w", err)
+		return err
 	}
 	papers, err := files.IDsOf(db, ObjectionPapers("").Type, ids)
 	if err != nil {
@@ -115,9 +114,6 @@ func (s *Service) OpenObjections(ctx context.Context, caller model.Caller, offse
 
 // ObjectionCount returns the number of objections to a notice.
 func (s *Service) ObjectionCount(ctx context.Context, noticeID string) (count int, err error) {
-	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*) FROM objections WHERE notice_id = ?",
-		noticeID).Scan(&count).Error; err != nil {
-		return 0, fmt.Errorf("count the objections to notice %s: %w", noticeID, err)
-	}
-	return count, nil
+	return store.Value[int](s.DB.Read(ctx), "the count of the objections to notice "+noticeID,
+		"SELECT COUNT(*) FROM objections WHERE notice_id = ?", noticeID)
 }

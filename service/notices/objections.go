@@ -36,10 +36,7 @@ func (s *Service) insertObjectionStep(tx *gorm.DB, o *model.Objection, staffID, 
 		ID: store.NewID(), ObjectionID: o.ID, Number: last + 1, Status: o.Status, Words: s.Vault.Encrypt(stepWords, words),
 		StaffID: staffID, At: s.Now(),
 	}
-	if err := tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("note a step of objection %s: %w", o.ID, err)
-	}
-	return nil
+	return store.Create(tx, "note a step of objection "+o.ID, &row)
 }
 
 const objectionByID = "SELECT * FROM objections WHERE id = ?"
@@ -128,11 +125,8 @@ type OpenObjections struct {
 // lift plans, across all their versions. Objects without an unresolved objection are omitted. See CountOpenObjections
 // for which objections count.
 func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObjections, error) {
-	var rows []OpenObjections
-	if err := tx.Raw(objectionsToMatters, aboutType, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the objections to some of %s: %w", aboutType, err)
-	}
-	return rows, nil
+	return store.All[OpenObjections](tx, "the count of the objections to some of "+aboutType, objectionsToMatters,
+		aboutType, ids)
 }
 
 // CountOpenObjections counts the unresolved objections (异议) to one version of a publicised scheme, lift plan or the
@@ -143,10 +137,6 @@ func ListOpenObjections(tx *gorm.DB, aboutType string, ids []string) ([]OpenObje
 // subject and audience as a notice about this scheme or plan, its objections count too while they are still being
 // handled.
 func CountOpenObjections(tx *gorm.DB, about model.Matter) (int, error) {
-	var n int
-	err := tx.Raw(objectionsToMatter, about.Type, about.ID, about.Version, about.Version).Scan(&n).Error
-	if err != nil {
-		return 0, fmt.Errorf("count the objections to %s %s: %w", about.Type, about.ID, err)
-	}
-	return n, nil
+	return store.Value[int](tx, "the count of the objections to "+about.Type+" "+about.ID, objectionsToMatter, about.Type,
+		about.ID, about.Version, about.Version)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -56,11 +57,8 @@ func ListSchemeNotices(tx *gorm.DB, placeIDs, schemeIDs []string) (SchemeNotices
 			return nil, fmt.Errorf("find whom schemes were shown to: %w", err)
 		}
 	}
-	var rows []SchemeNotice
-	if err := tx.Raw(noticesOnSchemes, slices.Concat(placeIDs, audiences), SchemeSubject).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find what was posted on schemes: %w", err)
-	}
-	return rows, nil
+	return store.All[SchemeNotice](tx, "what was posted on schemes", noticesOnSchemes, slices.Concat(placeIDs, audiences),
+		SchemeSubject)
 }
 
 // schemePublicityEnd selects the column itself, because SQLite's driver would return MAX(ends_on) as an instant.
@@ -71,11 +69,10 @@ ORDER BY ends_on DESC LIMIT 1`
 // FindSchemePublicityEnd returns the last day of the latest publicity period (公示) of a place's renewal scheme that
 // includes a day between from and until, or "" if there is none. Withdrawn notices are ignored.
 func FindSchemePublicityEnd(tx *gorm.DB, placeID string, from, until quantity.Date) (quantity.Date, error) {
-	var last string
-	err := tx.Raw(schemePublicityEnd, placeID, model.Publicity, model.NoticePublished, SchemeSubject, from, until).
-		Scan(&last).Error
+	last, err := store.Value[string](tx, "the publicity of the schemes of "+placeID, schemePublicityEnd, placeID,
+		model.Publicity, model.NoticePublished, SchemeSubject, from, until)
 	if err != nil {
-		return "", fmt.Errorf("find the publicity of the schemes of %s: %w", placeID, err)
+		return "", err
 	}
 	return quantity.Date(last), nil
 }

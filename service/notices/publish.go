@@ -107,10 +107,7 @@ func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason str
 		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, PublishedBy: caller.ID, PublishedAt: from, Reference: n.Reference,
 		HappensFrom: n.HappensFrom, HappensUntil: n.HappensUntil,
 	}
-	if err := tx.Create(&v).Error; err != nil {
-		return fmt.Errorf("keep version %d of notice %s: %w", n.Version, n.ID, err)
-	}
-	return nil
+	return store.Create(tx, fmt.Sprintf("keep version %d of notice %s", n.Version, n.ID), &v)
 }
 
 func formatFirstNews(n *model.Notice) string { return "请看新的" + KindWords[n.Kind] + "：" }

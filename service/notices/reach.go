@@ -85,10 +85,7 @@ func (s *Service) ReachOf(ctx context.Context, caller model.Caller, n *model.Not
 // notice's latest version. Other residents may see only this number.
 func (s *Service) ReadersCount(ctx context.Context, n *model.Notice) (count int64, err error) {
 	const query = "SELECT COUNT(read_at) FROM notice_reads WHERE notice_id = ? AND version = ?"
-	if err := s.DB.Read(ctx).Raw(query, n.ID, n.Version).Scan(&count).Error; err != nil {
-		return 0, fmt.Errorf("count the readers of notice %s: %w", n.ID, err)
-	}
-	return count, nil
+	return store.Value[int64](s.DB.Read(ctx), "the count of the readers of notice "+n.ID, query, n.ID, n.Version)
 }
 
 // UnitReach counts the households of one stairwell (单元), and those that do not yet know of a notice.
@@ -118,7 +115,6 @@ var unitsInAudience = map[model.AudienceType]string{
 // ReachByUnit counts, per stairwell (单元), the households that the caller looks after and that do not yet know of a
 // notice.
 func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model.Notice) ([]UnitReach, error) {
-	var rows []UnitReach
 	l := audienceOf(caller, n, true)
 	l.Alias = "u"
 	if units, narrow := unitsInAudience[n.AudienceType]; narrow {
@@ -126,11 +122,8 @@ func (s *Service) ReachByUnit(ctx context.Context, caller model.Caller, n *model
 	}
 	estates, ofEstates := l.WhereEstates()
 	homes, args := l.WhereHomes(registry.DoorFilter{})
-	if err := s.DB.Read(ctx).Raw(fmt.Sprintf(reachByUnit, l.Tables, homes, estates),
-		append(args, ofEstates...)...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the readers of notice %s by unit: %w", n.ID, err)
-	}
-	return rows, nil
+	return store.All[UnitReach](s.DB.Read(ctx), "the count of the readers of notice "+n.ID+" by unit",
+		fmt.Sprintf(reachByUnit, l.Tables, homes, estates), append(args, ofEstates...)...)
 }
 
 // Reader is one household in a notice's audience, with when it read, confirmed or was told of the notice.

@@ -171,11 +171,7 @@ func (s *Service) RunningFor(ctx context.Context, audiences []string) ([]model.N
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now()}, args...)
 	query := runningFor + filter + " ORDER BY ends_on, happens_from IS NULL, happens_from, id"
-	var rows []model.Notice
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list current publicity periods and outages: %w", err)
-	}
-	return rows, nil
+	return store.All[model.Notice](s.DB.Read(ctx), "current publicity periods and outages", query, args...)
 }
 
 const readByHomes = `SELECT DISTINCT r.notice_id FROM notice_reads r
@@ -188,11 +184,7 @@ func (s *Service) ListReadIDs(ctx context.Context, caller model.Caller, ids []st
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	var read []string
-	if err := s.DB.Read(ctx).Raw(readByHomes, s.Now(), caller.ID, ids).Scan(&read).Error; err != nil {
-		return nil, fmt.Errorf("find what a household has read: %w", err)
-	}
-	return read, nil
+	return store.All[string](s.DB.Read(ctx), "what a household has read", readByHomes, s.Now(), caller.ID, ids)
 }
 
 // Published returns a published notice for anybody who scans its poster. It returns ErrNotPublished, with the reason

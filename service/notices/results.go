@@ -2,10 +2,11 @@ package notices
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 // ResultNotice is a notice of a vote's result that is drafted or published.
@@ -20,14 +21,10 @@ WHERE about_type = 'motion' AND about_id IN ? AND subject = 'result' AND stage <
 
 // ListResultNotices returns the draft and published notices of some votes' results, the oldest first.
 func ListResultNotices(tx *gorm.DB, motionIDs []string) ([]ResultNotice, error) {
-	var rows []ResultNotice
 	if len(motionIDs) == 0 {
 		return nil, nil
 	}
-	if err := tx.Raw(resultNotices, motionIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the notices of results: %w", err)
-	}
-	return rows, nil
+	return store.All[ResultNotice](tx, "the notices of results", resultNotices, motionIDs)
 }
 
 const hasSpoken = `SELECT EXISTS (SELECT 1 FROM objections WHERE notice_id = ? AND resident_id = ?
@@ -35,9 +32,6 @@ AND status <> 'withdrawn') OR EXISTS (SELECT 1 FROM suggestions WHERE notice_id 
 
 // HasSpoken reports whether a resident has an objection to a notice that is not withdrawn, or a suggestion on it.
 func (s *Service) HasSpoken(ctx context.Context, noticeID, residentID string) (bool, error) {
-	var found bool
-	if err := s.DB.Read(ctx).Raw(hasSpoken, noticeID, residentID, noticeID, residentID).Scan(&found).Error; err != nil {
-		return false, fmt.Errorf("find the objections to notice %s: %w", noticeID, err)
-	}
-	return found, nil
+	return store.Value[bool](s.DB.Read(ctx), "the objections to notice "+noticeID, hasSpoken, noticeID, residentID,
+		noticeID, residentID)
 }

@@ -112,10 +112,7 @@ func insert(r *endings.Run, row model.OutsideRecord) error {
 			return ErrRepeated
 		}
 	}
-	if err := r.Tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("store an outside record: %w", err)
-	}
-	return nil
+	return store.Create(r.Tx, "store an outside record", &row)
 }
 
 // RequireTwo makes the record of a vote, survey or publicity period held offline (线下登记) wait for a second clerk's

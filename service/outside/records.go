@@ -47,11 +47,7 @@ WHERE r.%s IN ? AND x.status <> 'declined' ORDER BY r.ended_on DESC, r.id DESC`
 var openStates = slices.DeleteFunc(slices.Clone(complaint.States), func(s complaint.State) bool { return !s.Open() })
 
 func listBy(db *gorm.DB, column string, ids ...string) (Records, error) {
-	var rows []Record
-	if err := db.Raw(fmt.Sprintf(recordsWhere, column), openStates, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list outside records: %w", err)
-	}
-	return rows, nil
+	return store.All[Record](db, "outside records", fmt.Sprintf(recordsWhere, column), openStates, ids)
 }
 
 // ListByScope returns the offline records of the given estates or stairwells, keyed by their IDs. An estate's records
@@ -156,8 +152,5 @@ func (r *Record) EndedAt() time.Time {
 // AdoptPlan links a stairwell's offline records (线下登记) that have no lift plan yet to the given plan.
 func AdoptPlan(tx *gorm.DB, plan *model.LiftPlan) error {
 	const adopt = "UPDATE outside_records SET plan_id = ?, plan_version = ? WHERE scope_id = ? AND plan_id = ''"
-	if err := tx.Exec(adopt, plan.ID, plan.Version, plan.UnitID).Error; err != nil {
-		return fmt.Errorf("tie outside records to lift plan %s: %w", plan.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "tie outside records to lift plan "+plan.ID, adopt, plan.ID, plan.Version, plan.UnitID)
 }

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
@@ -24,11 +25,7 @@ type Size struct {
 }
 
 func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
-	var size Size
-	if err := db.Raw(sizeOfPlace, estateID, scopeID).Scan(&size).Error; err != nil {
-		return size, fmt.Errorf("count the homes of %s: %w", scopeID, err)
-	}
-	return size, nil
+	return store.Value[Size](db, "the count of the homes of "+scopeID, sizeOfPlace, estateID, scopeID)
 }
 
 // ReadSize returns the registry's totals for an estate or stairwell in the caller's area. The entry form suggests them

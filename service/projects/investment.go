@@ -2,9 +2,9 @@ package projects
 
 import (
 	"context"
-	"fmt"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -57,9 +57,7 @@ WHERE p.area_code BETWEEN ? ORDER BY r.on_date`
 // ReadReportDays returns, by project id, the day on which each project's present progress was last reported. A project
 // whose progress came from an import or its form is missing.
 func (s *Service) ReadReportDays(ctx context.Context, areaCode string) (map[string]quantity.Date, error) {
-	var rows []model.ProjectReport
-	if err := s.DB.Read(ctx).Raw(reportDays, access.Area(areaCode)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the progress reports of area %s: %w", areaCode, err)
-	}
-	return slicex.ToMap(rows, func(p model.ProjectReport) (string, quantity.Date) { return p.ProjectID, p.OnDate }), nil
+	rows, err := store.All[model.ProjectReport](s.DB.Read(ctx), "the progress reports of area "+areaCode, reportDays,
+		access.Area(areaCode))
+	return slicex.ToMap(rows, func(p model.ProjectReport) (string, quantity.Date) { return p.ProjectID, p.OnDate }), err
 }

@@ -409,10 +409,7 @@ func saveDates(tx *gorm.DB, projectID string, dates map[model.Milestone]model.Pr
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := tx.Create(&rows).Error; err != nil {
-		return fmt.Errorf("write the dates of project %s: %w", projectID, err)
-	}
-	return nil
+	return store.Create(tx, "write the dates of project "+projectID, &rows)
 }
 
 // MilestoneChange is the input for changing a project milestone's planned and actual dates. A nil date is left

@@ -3,7 +3,6 @@ package projects
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"regexp"
 	"slices"
 	"time"
@@ -12,6 +11,7 @@ import (
 
 	"gongdi/internal/capacity"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -143,11 +143,8 @@ func readEntryMarks(tx *gorm.DB, views []View) (map[string][]entryMark, error) {
 		return nil, nil
 	}
 	ids := slicex.Map(views, func(v View) string { return v.ID })
-	var marks []entryMark
-	if err := tx.Raw(entriesOfProjects, map[string]any{"ids": ids}).Scan(&marks).Error; err != nil {
-		return nil, fmt.Errorf("list what was entered on projects: %w", err)
-	}
-	return slicex.GroupBy(marks, func(m entryMark) string { return m.ProjectID }), nil
+	marks, err := store.All[entryMark](tx, "what was entered on projects", entriesOfProjects, map[string]any{"ids": ids})
+	return slicex.GroupBy(marks, func(m entryMark) string { return m.ProjectID }), err
 }
 
 // newLedgerProgress returns a renewal project's progress as far as its entry in the project ledger (项目台账) shows it,

@@ -341,12 +341,11 @@ func (s *Service) FindReportOfPicture(ctx context.Context, estateID, fileID stri
 	if err != nil {
 		return model.About{}, err
 	}
-	var found int
-	err = db.Raw(`SELECT COUNT(*) FROM project_reports r JOIN projects p ON p.id = r.project_id
-WHERE r.id = ? AND p.estate_id = ?`,
-		about.ID, estateID).Scan(&found).Error
+	found, err := store.Value[int](db, "picture "+fileID,
+		`SELECT COUNT(*) FROM project_reports r JOIN projects p ON p.id = r.project_id
+WHERE r.id = ? AND p.estate_id = ?`, about.ID, estateID)
 	if err != nil {
-		return model.About{}, fmt.Errorf("find picture %s: %w", fileID, err)
+		return model.About{}, err
 	}
 	if found == 0 || about != ReportPictures(about.ID) {
 		return model.About{}, fault.ErrNotFound

@@ -222,11 +222,10 @@ func (s *Service) loadProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 // readProjects loads the renewal projects that match an SQL condition, with the rows that belong to them. It does not
 // load the further data on their estates (estateFacts).
 func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, error) {
-	var rows []shownRow
-	err := tx.Raw(projectsWithRegister+where+ledgerOrder,
-		append([]any{quantity.DateOf(s.Now())}, args...)...).Scan(&rows).Error
+	rows, err := store.All[shownRow](tx, "projects", projectsWithRegister+where+ledgerOrder,
+		append([]any{quantity.DateOf(s.Now())}, args...)...)
 	if err != nil {
-		return nil, fmt.Errorf("list projects: %w", err)
+		return nil, err
 	}
 	directory, err := county.ReadDirectory(tx)
 	if err != nil {
@@ -351,17 +350,12 @@ func loadParts(tx *gorm.DB, views []View, directory *county.Directory) error {
 }
 
 func datesOf(tx *gorm.DB, projectID string) (map[model.Milestone]model.ProjectDate, error) {
-	var rows []model.ProjectDate
-	if err := tx.Raw("SELECT * FROM project_dates WHERE project_id = ?", projectID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the dates of project %s: %w", projectID, err)
-	}
-	return slicex.KeyBy(rows, func(d model.ProjectDate) model.Milestone { return d.Milestone }), nil
+	rows, err := store.All[model.ProjectDate](tx, "the dates of project "+projectID,
+		"SELECT * FROM project_dates WHERE project_id = ?", projectID)
+	return slicex.KeyBy(rows, func(d model.ProjectDate) model.Milestone { return d.Milestone }), err
 }
 
 func stepsOf(tx *gorm.DB, projectID string) ([]model.ProjectStep, error) {
-	var rows []model.ProjectStep
-	if err := tx.Raw("SELECT * FROM project_steps WHERE project_id = ?", projectID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the steps of project %s: %w", projectID, err)
-	}
-	return rows, nil
+	return store.All[model.ProjectStep](tx, "the steps of project "+projectID,
+		"SELECT * FROM project_steps WHERE project_id = ?", projectID)
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -158,11 +159,10 @@ func (v *View) DescribeShared() string {
 // the same renewal zone (片区) may share a number, however. For a shared number it sets row.NumberSlot to the estate's
 // ID, so that the unique index accepts the row.
 func claimNumber(tx *gorm.DB, row *model.Project) error {
-	var zones []string
-	err := tx.Raw("SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number,
-		row.StreetCode, row.ID).Scan(&zones).Error
+	zones, err := store.All[string](tx, "the projects with number "+row.Number,
+		"SELECT zone FROM projects WHERE number = ? AND street_code = ? AND id <> ?", row.Number, row.StreetCode, row.ID)
 	if err != nil {
-		return fmt.Errorf("find the projects with number %s: %w", row.Number, err)
+		return err
 	}
 	row.NumberSlot = ""
 	if len(zones) == 0 {

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -74,21 +75,14 @@ ORDER BY p.sort_key, p.id, CASE b.relation WHEN 'owner' THEN 0 ELSE 1 END, b.id`
 // HomesBoundTo returns the non-retired homes to which a resident has an active binding, in the registry's sort order. A
 // home with two such bindings is returned twice, the owner's binding first.
 func HomesBoundTo(db *gorm.DB, residentID string, now time.Time) ([]BoundHome, error) {
-	var homes []BoundHome
-	if err := db.Raw(homesOfResident, now, residentID).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("find a resident's homes: %w", err)
-	}
-	return homes, nil
+	return store.All[BoundHome](db, "a resident's homes", homesOfResident, now, residentID)
 }
 
 const homesInEstate = "SELECT COUNT(*) > 0 FROM " + ActiveBindings + " b WHERE b.resident_id = ? AND b.estate_id = ?"
 
 // LivesIn reports whether a resident has an active binding to any home of an estate, as owner, tenant or family.
 func LivesIn(db *gorm.DB, residentID, estateID string, now time.Time) (lives bool, err error) {
-	if err := db.Raw(homesInEstate, now, residentID, estateID).Scan(&lives).Error; err != nil {
-		return false, fmt.Errorf("find a resident's homes in estate %s: %w", estateID, err)
-	}
-	return lives, nil
+	return store.Value[bool](db, "a resident's homes in estate "+estateID, homesInEstate, now, residentID, estateID)
 }
 
 // CheckLivesIn returns fault.ErrNotFound unless the caller has an active binding to a home of the estate.
@@ -108,11 +102,7 @@ const ownersOfHomes = "SELECT DISTINCT b.property_id, b.resident_id FROM " + Act
 
 // OwnersOf returns the residents who are bound as owners to the given homes, ordered by resident id and home id.
 func OwnersOf(db *gorm.DB, propertyIDs []string, now time.Time) ([]BoundOwner, error) {
-	var owners []BoundOwner
-	if err := db.Raw(ownersOfHomes, now, propertyIDs).Scan(&owners).Error; err != nil {
-		return nil, fmt.Errorf("find the owners of homes: %w", err)
-	}
-	return owners, nil
+	return store.All[BoundOwner](db, "the owners of homes", ownersOfHomes, now, propertyIDs)
 }
 
 // AwaitsOffice is the SQL condition that a binding request, aliased x, is waiting for staff to verify it.
@@ -120,11 +110,8 @@ const AwaitsOffice = "x.status = 'pending' AND x.to_answer = 0"
 
 // CountPending returns the number of binding requests in an estate that are waiting for staff to verify them.
 func CountPending(db *gorm.DB, estateID string) (n int64, err error) {
-	err = db.Raw("SELECT COUNT(*) FROM bindings x WHERE x.estate_id = ? AND "+AwaitsOffice, estateID).Scan(&n).Error
-	if err != nil {
-		return 0, fmt.Errorf("count the requests for homes of estate %s: %w", estateID, err)
-	}
-	return n, nil
+	return store.Value[int64](db, "the count of the requests for homes of estate "+estateID,
+		"SELECT COUNT(*) FROM bindings x WHERE x.estate_id = ? AND "+AwaitsOffice, estateID)
 }
 
 // ResidentLinks returns an SQL subquery that links residents to homes. It has a row for each active binding (绑定). It

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/corrections"
@@ -82,8 +83,6 @@ func (d Dates) checkDates(now time.Time) error {
 // SetAcceptanceDay stores the date on which an estate's renovation was accepted (竣工验收), which starts the warranty. An
 // empty day clears the date.
 func SetAcceptanceDay(tx *gorm.DB, estateID string, day quantity.Date) error {
-	if err := tx.Exec("UPDATE estates SET accepted_on = ? WHERE id = ?", day, estateID).Error; err != nil {
-		return fmt.Errorf("note the acceptance of estate %s: %w", estateID, err)
-	}
-	return nil
+	return store.Exec(tx, "note the acceptance of estate "+estateID, "UPDATE estates SET accepted_on = ? WHERE id = ?",
+		day, estateID)
 }

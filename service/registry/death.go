@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -51,12 +52,9 @@ func (s *Service) DeathsOf(ctx context.Context, propertyID string) (map[string]q
 
 // ListDeadAt returns the ids of those given owners, present or former, whose death had been recorded by the given time.
 func ListDeadAt(db *gorm.DB, ownerIDs []string, at time.Time) (dead []string, _ error) {
-	err := db.Raw(`SELECT d.owner_id FROM deaths d JOIN endings n ON n.id = d.ending_id
-WHERE d.owner_id IN ? AND n.effective_at <= ?`, ownerIDs, at).Scan(&dead).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the deaths of owners: %w", err)
-	}
-	return dead, nil
+	return store.All[string](db, "the deaths of owners",
+		`SELECT d.owner_id FROM deaths d JOIN endings n ON n.id = d.ending_id
+WHERE d.owner_id IN ? AND n.effective_at <= ?`, ownerIDs, at)
 }
 
 const isAlive = "NOT EXISTS (SELECT 1 FROM deaths d WHERE d.owner_id = o.id)"
@@ -71,11 +69,7 @@ type LivingOwner struct {
 func ReadLivingOwners(db *gorm.DB, propertyIDs ...string) (owners []LivingOwner, err error) {
 	const query = "SELECT o.*, " + IsQuestioned + " AS is_questioned FROM owners o WHERE o.property_id IN ? AND " +
 		isAlive + " ORDER BY o.property_id, o.position"
-	err = db.Raw(query, propertyIDs).Scan(&owners).Error
-	if err != nil {
-		return nil, fmt.Errorf("read living owners: %w", err)
-	}
-	return owners, nil
+	return store.All[LivingOwner](db, "living owners", query, propertyIDs)
 }
 
 // ReadLivingPeople returns the decrypted living owners of at most BatchSize homes, keyed by home id. A caller that
@@ -101,15 +95,12 @@ type ownedHome struct{ OwnerID, PropertyID, EstateID, Label string }
 
 // findOtherHomes returns the other homes in the street that the deceased owns under the same ID document number.
 func findOtherHomes(r *endings.Run, one *model.Owner) (homes []ownedHome, err error) {
-	err = r.Tx.Raw(`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners o
+	return store.All[ownedHome](r.Tx, "the other homes of owner "+r.SubjectID,
+		`SELECT o.id AS owner_id, o.property_id, p.estate_id, p.label FROM owners o
 JOIN properties p ON p.id = o.property_id JOIN estates e ON e.id = p.estate_id
 WHERE o.document_end_index = ? AND o.document_index = ? AND o.document_index <> '' AND o.id <> ?
-AND +e.area_code BETWEEN ? AND `+NotRetired+" AND "+isAlive+" ORDER BY p.sort_key, p.id",
-		one.DocumentEndIndex, one.DocumentIndex, one.ID, access.Area(model.StreetOf(r.AreaCode))).Scan(&homes).Error
-	if err != nil {
-		return nil, fmt.Errorf("find the other homes of owner %s: %w", r.SubjectID, err)
-	}
-	return homes, nil
+AND +e.area_code BETWEEN ? AND `+NotRetired+" AND "+isAlive+" ORDER BY p.sort_key, p.id", one.DocumentEndIndex,
+		one.DocumentIndex, one.ID, access.Area(model.StreetOf(r.AreaCode)))
 }
 
 const otherHomesKey = "other_homes"

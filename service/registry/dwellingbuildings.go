@@ -5,6 +5,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -14,9 +15,6 @@ AND EXISTS (SELECT 1 FROM units u JOIN properties p ON p.unit_id = u.id WHERE u.
 
 // ListDwellingBuildings returns those buildings of the given estates that contain dwellings, in sort order.
 func ListDwellingBuildings(db *gorm.DB, estateIDs []string) ([]model.Building, error) {
-	var rows []model.Building
-	if err := db.Raw(buildingsWithDwellings, estateIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the buildings of %d estates: %w", len(estateIDs), err)
-	}
-	return rows, nil
+	return store.All[model.Building](db, fmt.Sprintf("the buildings of %d estates", len(estateIDs)),
+		buildingsWithDwellings, estateIDs)
 }

@@ -89,8 +89,5 @@ var (
 func EndBindingsOf(tx *gorm.DB, residentID string, now time.Time) error {
 	const end = `UPDATE bindings SET status = 'ended', decided_at = ? WHERE status IN ('pending', 'verified')
 AND resident_id = ?`
-	if err := tx.Exec(end, now, residentID).Error; err != nil {
-		return fmt.Errorf("end the bindings of a resident: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "end the bindings of a resident", end, now, residentID)
 }

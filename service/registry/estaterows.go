@@ -78,10 +78,7 @@ JOIN estates e ON e.id = u.estate_id WHERE u.id = %[1]s.%[3]s)), 1, 200) WHERE %
 func RefreshLabels(table, label, place, where string) endings.Consequence {
 	statement := fmt.Sprintf(refreshLabels, table, label, place, where)
 	refresh := func(r *endings.Run) error {
-		if err := r.Tx.Exec(statement, map[string]any{"estate": r.EstateID}).Error; err != nil {
-			return fmt.Errorf("refresh the labels of %s: %w", table, err)
-		}
-		return nil
+		return store.Exec(r.Tx, "refresh the labels of "+table, statement, map[string]any{"estate": r.EstateID})
 	}
 	return endings.Consequence{Tables: table, Apply: refresh, Revert: refresh}
 }

@@ -149,20 +149,15 @@ FROM properties p WHERE p.estate_id IN ? AND ` + NotRetired + ` GROUP BY p.estat
 
 // SumHomes returns the counts and total floor area of the non-retired homes of the given estates, keyed by estate id.
 func SumHomes(db *gorm.DB, estateIDs []string) (map[string]HomeSums, error) {
-	var rows []HomeSums
-	if err := db.Raw(sumsOfHomes, estateIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("add up the homes of %d estates: %w", len(estateIDs), err)
-	}
-	return slicex.KeyBy(rows, func(r HomeSums) string { return r.EstateID }), nil
+	rows, err := store.All[HomeSums](db, fmt.Sprintf("the sum of the homes of %d estates", len(estateIDs)), sumsOfHomes,
+		estateIDs)
+	return slicex.KeyBy(rows, func(r HomeSums) string { return r.EstateID }), err
 }
 
 // CountHomes returns the number of non-retired homes that the given estates have together.
 func CountHomes(db *gorm.DB, estateIDs []string) (homes int64, _ error) {
 	const query = "SELECT COUNT(*) FROM properties p WHERE p.estate_id IN ? AND " + NotRetired
-	if err := db.Raw(query, estateIDs).Scan(&homes).Error; err != nil {
-		return 0, fmt.Errorf("count the homes of %d estates: %w", len(estateIDs), err)
-	}
-	return homes, nil
+	return store.Value[int64](db, fmt.Sprintf("the count of the homes of %d estates", len(estateIDs)), query, estateIDs)
 }
 
 // EstateSize holds an estate's numbers of buildings, stairwells and households, and its floor area.

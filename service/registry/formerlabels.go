@@ -36,11 +36,8 @@ func FormerEstateNames(db *gorm.DB, areaCode string) ([]model.FormerLabel, error
 }
 
 func readFormerLabels(db *gorm.DB, where string, arg any) (labels []model.FormerLabel, _ error) {
-	err := db.Raw("SELECT * FROM former_labels WHERE "+where+" ORDER BY at DESC, id DESC", arg).Scan(&labels).Error
-	if err != nil {
-		return nil, fmt.Errorf("read former labels: %w", err)
-	}
-	return labels, nil
+	return store.All[model.FormerLabel](db, "former labels",
+		"SELECT * FROM former_labels WHERE "+where+" ORDER BY at DESC, id DESC", arg)
 }
 
 // estateAliases selects the former names of estates. It leaves out a name that a non-retired estate now has in the

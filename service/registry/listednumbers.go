@@ -1,11 +1,11 @@
 package registry
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 )
@@ -53,8 +53,6 @@ func ListOtherHolders(db *gorm.DB, o *model.Owner) (homes []NumberHolder, _ erro
 	const query = `SELECT p.label, e.name AS estate, e.area_code FROM owners o
 CROSS JOIN properties p ON p.id = o.property_id CROSS JOIN estates e ON e.id = p.estate_id
 WHERE o.phone_end_index = ? AND o.phone_index = ? AND o.name_index <> ? AND ` + NotRetired + " ORDER BY p.id"
-	if err := db.Raw(query, o.PhoneEndIndex, o.PhoneIndex, o.NameIndex).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("find who else has the number of owner %s: %w", o.ID, err)
-	}
-	return homes, nil
+	return store.All[NumberHolder](db, "who else has the number of owner "+o.ID, query, o.PhoneEndIndex, o.PhoneIndex,
+		o.NameIndex)
 }

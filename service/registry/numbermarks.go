@@ -87,10 +87,8 @@ const HasWrongNumber = "EXISTS (SELECT 1 FROM wrong_numbers w WHERE w.owner_id =
 // IsNumberWrong reports whether an owner's listed phone number is flagged as wrong. Such a number is somebody else's
 // and cannot prove the owner's identity.
 func IsNumberWrong(db *gorm.DB, ownerID string) (wrong bool, _ error) {
-	if err := db.Raw("SELECT "+HasWrongNumber+" FROM owners o WHERE o.id = ?", ownerID).Scan(&wrong).Error; err != nil {
-		return false, fmt.Errorf("read the marks of owner %s: %w", ownerID, err)
-	}
-	return wrong, nil
+	return store.Value[bool](db, "the marks of owner "+ownerID, "SELECT "+HasWrongNumber+" FROM owners o WHERE o.id = ?",
+		ownerID)
 }
 
 // EraseWrongNumbers deletes the "wrong number" flags of the given owners.

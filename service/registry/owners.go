@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -161,9 +162,6 @@ const (
 
 // ReadOwners returns the owner rows of the given homes, keyed by home id.
 func ReadOwners(tx *gorm.DB, propertyIDs []string) (map[string][]model.Owner, error) {
-	var rows []model.Owner
-	if err := tx.Raw(ownersByID, propertyIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read owners: %w", err)
-	}
-	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), nil
+	rows, err := store.All[model.Owner](tx, "owners", ownersByID, propertyIDs)
+	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), err
 }

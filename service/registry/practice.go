@@ -71,17 +71,11 @@ func ReadPracticeClaim(db *gorm.DB, residentID, propertyID string, now time.Time
 func FindLeastBoundHome(db *gorm.DB, estateID, preferred string) (id string, _ error) {
 	const query = `SELECT p.id FROM properties p WHERE p.estate_id = ?
 ORDER BY (SELECT COUNT(*) FROM bindings b WHERE b.property_id = p.id), p.id <> ?, p.sort_key LIMIT 1`
-	if err := db.Raw(query, estateID, preferred).Scan(&id).Error; err != nil {
-		return "", fmt.Errorf("find a free home in estate %s: %w", estateID, err)
-	}
-	return id, nil
+	return store.Value[string](db, "a free home in estate "+estateID, query, estateID, preferred)
 }
 
 // ListPracticeBindings returns the bindings in practice estates that have not ended.
 func ListPracticeBindings(db *gorm.DB) (rows []model.Binding, _ error) {
 	const query = "SELECT * FROM bindings WHERE status <> 'ended' AND estate_id IN " + access.PracticeEstates
-	if err := db.Raw(query).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the practice bindings: %w", err)
-	}
-	return rows, nil
+	return store.All[model.Binding](db, "the practice bindings", query)
 }

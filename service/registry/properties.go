@@ -96,10 +96,7 @@ WHERE o.home_estate_id = ` + estateID + " AND o.document_tail_index > '' AND h.r
 // transaction must call it if it may change a stored home's sort key, or its building's label.
 func OutdateOrder(tx *gorm.DB, estateIDs ...string) error {
 	const raise = "UPDATE estates SET order_version = order_version + 1 WHERE id IN ?"
-	if err := tx.Exec(raise, estateIDs).Error; err != nil {
-		return fmt.Errorf("outdate the order of homes: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "outdate the order of homes", raise, estateIDs)
 }
 
 // DoorPage is a page of an estate's homes.
@@ -147,11 +144,8 @@ func (s *Service) Doors(ctx context.Context, h HomeFilter) (page DoorPage, _ err
 // ReadHomeLabel returns a home's current label. Cost shares and voter rolls keep the label that the home had when they
 // were created.
 func ReadHomeLabel(db *gorm.DB, propertyID string) (string, error) {
-	var label string
-	if err := db.Raw("SELECT label FROM properties WHERE id = ?", propertyID).Scan(&label).Error; err != nil {
-		return "", fmt.Errorf("read the label of home %s: %w", propertyID, err)
-	}
-	return label, nil
+	return store.Value[string](db, "the label of home "+propertyID, "SELECT label FROM properties WHERE id = ?",
+		propertyID)
 }
 
 // HomesOf returns a page of the homes in the caller's area that match the filter, and their total number. The homes are

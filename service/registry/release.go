@@ -1,9 +1,9 @@
 package registry
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 const forgetNames = `UPDATE former_owners SET name = '' WHERE property_id IN (SELECT property_id FROM roll_properties
@@ -15,8 +15,5 @@ WHERE m.stage = 'published' AND m.id <> ?)`
 // roll (表决名册). The homes' change history still holds them. Staff need these names to handle paper ballots during a
 // vote. A home that is also on the roll of a vote still in progress is therefore skipped.
 func ForgetFormerNames(tx *gorm.DB, motionID string) error {
-	if err := tx.Exec(forgetNames, motionID, motionID).Error; err != nil {
-		return fmt.Errorf("forget the former owners of motion %s: %w", motionID, err)
-	}
-	return nil
+	return store.Exec(tx, "forget the former owners of motion "+motionID, forgetNames, motionID, motionID)
 }

@@ -254,11 +254,10 @@ var AnnounceRelocation = FollowEstate("resident_tidings", func(r *endings.Run, m
 
 // NotifyEstate sends a message to every resident who is bound to a home in the change event's estate.
 func NotifyEstate(r *endings.Run, n messages.Notification) error {
-	var residents []string
-	err := r.Tx.Raw("SELECT DISTINCT b.resident_id FROM "+ActiveBindings+" b WHERE b.estate_id = ? ORDER BY 1",
-		r.Now, r.EstateID).Scan(&residents).Error
+	residents, err := store.All[string](r.Tx, "the residents of estate "+r.EstateID,
+		"SELECT DISTINCT b.resident_id FROM "+ActiveBindings+" b WHERE b.estate_id = ? ORDER BY 1", r.Now, r.EstateID)
 	if err != nil {
-		return fmt.Errorf("find the residents of estate %s: %w", r.EstateID, err)
+		return err
 	}
 	if len(residents) > 0 {
 		r.Describe("在手机的“消息”里通知小区已绑定的 %d 位居民", len(residents))
@@ -271,8 +270,5 @@ func EstateNameAt(db *gorm.DB, id string, at *time.Time) (name string, err error
 	const query = `SELECT COALESCE((SELECT f.label FROM former_labels f
 WHERE f.place_type = 'estate' AND f.estate_id = e.id
 AND f.at > ? ORDER BY f.at, f.id LIMIT 1), e.name) FROM estates e WHERE e.id = ?`
-	if err := db.Raw(query, at, id).Scan(&name).Error; err != nil {
-		return "", fmt.Errorf("read the name of estate %s: %w", id, err)
-	}
-	return name, nil
+	return store.Value[string](db, "the name of estate "+id, query, at, id)
 }

@@ -18,11 +18,10 @@ type importRevertInContext struct{}
 // RevertSales reverts the sale events that an import recorded. Call it after RestoreOwners has run for all homes of the
 // import.
 func (s *Service) RevertSales(ctx context.Context, tx *gorm.DB, caller model.Caller, importID, reason string) error {
-	var ids []string
-	err := tx.Raw("SELECT id FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ? ORDER BY id", importID,
-		KindSale).Scan(&ids).Error
+	ids, err := store.All[string](tx, "the sales of import "+importID,
+		"SELECT id FROM "+endings.Effective+" e WHERE e.subject_id = ? AND e.kind = ? ORDER BY id", importID, KindSale)
 	if err != nil {
-		return fmt.Errorf("find the sales of import %s: %w", importID, err)
+		return err
 	}
 	ctx = context.WithValue(ctx, importRevertInContext{}, true)
 	for _, id := range ids {

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 )
@@ -118,8 +119,6 @@ func (s *Service) isRecentlyTyped(tx *gorm.DB, propertyID string, owner Person) 
 // readRecentChanges returns a home's history of the last ownEntryPeriod, newest first.
 func (s *Service) readRecentChanges(tx *gorm.DB, propertyID string) (changes []model.PropertyChange, _ error) {
 	const query = "SELECT * FROM property_changes WHERE property_id = ? AND at > ? ORDER BY version DESC"
-	if err := tx.Raw(query, propertyID, s.Now().Add(-ownEntryPeriod)).Scan(&changes).Error; err != nil {
-		return nil, fmt.Errorf("read the history of home %s: %w", propertyID, err)
-	}
-	return changes, nil
+	return store.All[model.PropertyChange](tx, "the history of home "+propertyID, query, propertyID,
+		s.Now().Add(-ownEntryPeriod))
 }

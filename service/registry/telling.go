@@ -1,13 +1,13 @@
 package registry
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/service/support/messages"
 )
 
@@ -29,8 +29,5 @@ AND NOT EXISTS (SELECT 1 FROM owners x WHERE x.property_id = o.property_id AND x
 
 // ListBoundOwnerIDs returns the ids of those owners of the given homes who have a bound resident account.
 func ListBoundOwnerIDs(db *gorm.DB, propertyIDs []string, now time.Time) (ids []string, _ error) {
-	if err := db.Raw(boundOwnerIDs, now, propertyIDs).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("find the owners who have bound: %w", err)
-	}
-	return ids, nil
+	return store.All[string](db, "the owners who have bound", boundOwnerIDs, now, propertyIDs)
 }

@@ -11,6 +11,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/support/endings"
@@ -25,12 +26,9 @@ type labelledBinding struct {
 }
 
 func readBindings(tx *gorm.DB, where string, args ...any) (rows []labelledBinding, err error) {
-	err = tx.Raw("SELECT b.*, p.label FROM bindings b JOIN properties p ON p.id = b.property_id WHERE "+where+
-		" ORDER BY b.id", args...).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read bindings: %w", err)
-	}
-	return rows, nil
+	return store.All[labelledBinding](tx, "bindings",
+		"SELECT b.*, p.label FROM bindings b JOIN properties p ON p.id = b.property_id WHERE "+where+
+			" ORDER BY b.id", args...)
 }
 
 func (b *labelledBinding) newMessage(kind, format string) messages.Notification {

@@ -129,12 +129,11 @@ type AuditActor struct {
 
 // ListActors returns the staff accounts that have audit log entries in the auditor's area.
 func (t *AuditTrail) ListActors(ctx context.Context, auditor model.Caller) ([]AuditActor, error) {
-	var actors []AuditActor
-	err := t.DB.Read(ctx).Raw(`SELECT s.id, s.username FROM staff s WHERE EXISTS (SELECT 1 FROM audit_log a
-WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`,
-		access.Area(auditor.AreaCode)).Scan(&actors).Error
+	actors, err := store.All[AuditActor](t.DB.Read(ctx), "the audit log's accounts",
+		`SELECT s.id, s.username FROM staff s WHERE EXISTS (SELECT 1 FROM audit_log a
+WHERE a.actor_id = s.id AND a.area_code BETWEEN ?) ORDER BY s.username`, access.Area(auditor.AreaCode))
 	if err != nil {
-		return nil, fmt.Errorf("list the audit log's accounts: %w", err)
+		return nil, err
 	}
 	ids := slicex.Map(actors, func(a AuditActor) string { return a.ID })
 	names, err := t.Identity.Names(ctx, ids)

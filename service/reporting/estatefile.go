@@ -217,12 +217,10 @@ func (s *Service) surveysOf(ctx context.Context, caller model.Caller, at *Estate
 }
 
 func (s *Service) resultsOf(ctx context.Context, caller model.Caller, at *Estate) ([]paper, error) {
-	var sealed []model.Motion
-	err := s.DB.Read(ctx).Raw(
-		"SELECT id, title, sealed_at FROM motions WHERE estate_id = ? AND +stage = 'sealed' ORDER BY sealed_at, id",
-		at.ID).Scan(&sealed).Error
+	sealed, err := store.All[model.Motion](s.DB.Read(ctx), "the results of estate "+at.ID,
+		"SELECT id, title, sealed_at FROM motions WHERE estate_id = ? AND +stage = 'sealed' ORDER BY sealed_at, id", at.ID)
 	if err != nil {
-		return nil, fmt.Errorf("list the results of estate %s: %w", at.ID, err)
+		return nil, err
 	}
 	out := make([]paper, 0, len(sealed))
 	for i, m := range sealed {

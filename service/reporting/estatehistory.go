@@ -1,9 +1,9 @@
 package reporting
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 const estateHistory = `SELECT '表决' FROM motions WHERE estate_id = @id AND stage IN ('published', 'sealed')
@@ -17,8 +17,5 @@ UNION SELECT '业主组织' FROM resident_bodies WHERE estate_id = @id ORDER BY 
 // ListEstateHistory returns the Chinese labels of the kinds of record that an estate has, such as votes, renewal
 // schemes and projects. Draft and cancelled votes do not count, nor do withdrawn schemes and lift plans.
 func ListEstateHistory(db *gorm.DB, estateID string) (kinds []string, _ error) {
-	if err := db.Raw(estateHistory, map[string]any{"id": estateID}).Scan(&kinds).Error; err != nil {
-		return nil, fmt.Errorf("read the history of estate %s: %w", estateID, err)
-	}
-	return kinds, nil
+	return store.All[string](db, "the history of estate "+estateID, estateHistory, map[string]any{"id": estateID})
 }

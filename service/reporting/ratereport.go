@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/way"
@@ -23,11 +24,10 @@ import (
 func (s *Service) WriteRates(ctx context.Context, caller model.Caller, area model.Area, estateIDs []string,
 	form ReportFormat,
 	w io.Writer) error {
-	var estates []Estate
 	const inOrder = estatesOnBoard + " ORDER BY e.area_code, e.name, e.id"
-	err := s.DB.Read(ctx).Raw(inOrder, access.Area(area.Code)).Scan(&estates).Error
+	estates, err := store.All[Estate](s.DB.Read(ctx), "the estates of area "+area.Code, inOrder, access.Area(area.Code))
 	if err != nil {
-		return fmt.Errorf("list the estates of area %s: %w", area.Code, err)
+		return err
 	}
 	isAll := len(estateIDs) == 0
 	var ids []string

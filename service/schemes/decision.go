@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 	"gongdi/service/voting"
@@ -15,10 +16,7 @@ const schemesOfMotion = `SELECT * FROM schemes WHERE stage = 'open'
 AND id IN (SELECT scheme_id FROM scheme_versions WHERE motion_id = ?) ORDER BY id`
 
 func listVotedSchemes(tx *gorm.DB, motionID string) (rows []model.Scheme, _ error) {
-	if err := tx.Raw(schemesOfMotion, motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the schemes of motion %s: %w", motionID, err)
-	}
-	return rows, nil
+	return store.All[model.Scheme](tx, "the schemes of motion "+motionID, schemesOfMotion, motionID)
 }
 
 // ReviewDecision is called when the decision of motion m is no longer valid. For each open renewal scheme (改造方案) that

@@ -2,12 +2,12 @@ package schemes
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -43,11 +43,7 @@ WHERE s.estate_id IN ? AND s.stage = 'open' ORDER BY v.version DESC`
 
 // ListEstateVersions returns the versions of all open schemes of the given estates, highest version number first.
 func ListEstateVersions(tx *gorm.DB, estateIDs []string) ([]EstateVersion, error) {
-	var rows []EstateVersion
-	if err := tx.Raw(versionsOfEstates, residentsSources, estateIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the schemes of estates: %w", err)
-	}
-	return rows, nil
+	return store.All[EstateVersion](tx, "the schemes of estates", versionsOfEstates, residentsSources, estateIDs)
 }
 
 // FindApproved returns the first of the given scheme versions that an owners' vote passed, or nil if none did. A later

@@ -155,11 +155,7 @@ AND ? IN (p.unit_id, p.building_id, p.estate_id) AND ` + registry.NotRetired + "
 // countHomes counts the homes in a renewal scheme's scope. It leaves out retired homes, parking spaces, storerooms and
 // common rooms.
 func countHomes(tx *gorm.DB, row *model.Scheme) (int, error) {
-	var homes int
-	if err := tx.Raw(homesInScope, row.EstateID, row.ScopeID).Scan(&homes).Error; err != nil {
-		return 0, fmt.Errorf("count the homes of scheme %s: %w", row.ID, err)
-	}
-	return homes, nil
+	return store.Value[int](tx, "the count of the homes of scheme "+row.ID, homesInScope, row.EstateID, row.ScopeID)
 }
 
 // ReadEstateFinancing sums the funding of an estate's published renewal schemes. For each scheme it takes the version

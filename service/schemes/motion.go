@@ -75,11 +75,10 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 // describeLinked returns the text that describes the funding of a renewal scheme, for the scheme version that the given
 // motion currently votes on. It returns "" if the motion votes on no version of this scheme.
 func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, error) {
-	var numbers []int
-	err := tx.Raw("SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID,
-		motionID).Scan(&numbers).Error
+	numbers, err := store.All[int](tx, "the version of motion "+motionID,
+		"SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID, motionID)
 	if err != nil {
-		return "", fmt.Errorf("find the version of motion %s: %w", motionID, err)
+		return "", err
 	}
 	if len(numbers) == 0 {
 		return "", nil

@@ -4,19 +4,15 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
 
 // EstatesWithSchemes returns those of the estates that have a published scheme.
 func (s *Service) EstatesWithSchemes(ctx context.Context, estateIDs []string) ([]string, error) {
-	var found []string
-	err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM schemes WHERE estate_id IN ? AND published > 0",
-		estateIDs).Scan(&found).Error
-	if err != nil {
-		return nil, fmt.Errorf("find estates with schemes: %w", err)
-	}
-	return found, nil
+	return store.All[string](s.DB.Read(ctx), "estates with schemes",
+		"SELECT DISTINCT estate_id FROM schemes WHERE estate_id IN ? AND published > 0", estateIDs)
 }
 
 // VotedVersion identifies the version of a renewal scheme on which a motion (表决事项) votes.

@@ -97,10 +97,7 @@ func (s *Service) insertAmongOthers(tx *gorm.DB, surveyID string, answers opinio
 	for i := range laid {
 		laid[i].ID = numbers[i]
 	}
-	if err := tx.Create(laid).Error; err != nil {
-		return fmt.Errorf("lay answers of survey %s: %w", surveyID, err)
-	}
-	return nil
+	return store.Create(tx, "lay answers of survey "+surveyID, laid)
 }
 
 // removeForReshuffle deletes up to answersRewritten stored answers of an anonymous survey, starting at a random ID, and

@@ -20,11 +20,8 @@ const turnoutColumns = `v.earlier_papers + (SELECT COUNT(*) FROM survey_papers p
 (SELECT COUNT(*) FROM survey_participants p WHERE p.survey_id = v.id) - v.earlier_papers AS phones`
 
 func readTurnout(db *gorm.DB, surveyID string) (opinion.Turnout, error) {
-	var came opinion.Turnout
-	if err := db.Raw("SELECT "+turnoutColumns+" FROM surveys v WHERE v.id = ?", surveyID).Scan(&came).Error; err != nil {
-		return came, fmt.Errorf("count the answers of survey %s: %w", surveyID, err)
-	}
-	return came, nil
+	return store.Value[opinion.Turnout](db, "the count of the answers of survey "+surveyID,
+		"SELECT "+turnoutColumns+" FROM surveys v WHERE v.id = ?", surveyID)
 }
 
 const countedAnswers = `SELECT survey_id, content FROM survey_papers WHERE survey_id IN @all AND content <> ''

@@ -59,11 +59,8 @@ func (s *Service) readDoorAnswers(db *gorm.DB, surveyID, home string) ([]doorAns
 	}
 	// SQLite would otherwise read all of the survey's responses for each home.
 	query := fmt.Sprintf(answersByDoor, s.DB.ForceIndex("survey_responses_property"), only)
-	var doors []doorAnswer
-	if err := db.Raw(query, map[string]any{"survey": surveyID, "home": home}).Scan(&doors).Error; err != nil {
-		return nil, fmt.Errorf("read the doors of survey %s: %w", surveyID, err)
-	}
-	return doors, nil
+	return store.All[doorAnswer](db, "the doors of survey "+surveyID, query,
+		map[string]any{"survey": surveyID, "home": home})
 }
 
 // isReadByDoor reports whether staff may read a survey's answers by door number, which requires that its introduction

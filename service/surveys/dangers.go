@@ -43,10 +43,7 @@ func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string
 		return err
 	}
 	const mark = "UPDATE survey_homes SET danger_at = COALESCE(danger_at, ?) WHERE survey_id = ? AND property_id = ?"
-	if err := tx.Exec(mark, s.Now(), v.ID, home).Error; err != nil {
-		return fmt.Errorf("note a danger in survey %s: %w", v.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "note a danger in survey "+v.ID, mark, s.Now(), v.ID, home)
 }
 
 // reportLead is how much earlier than a survey response a complaint may arrive and still be linked to it. A resident

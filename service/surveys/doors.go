@@ -2,9 +2,9 @@ package surveys
 
 import (
 	"context"
-	"fmt"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
@@ -83,11 +83,10 @@ func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.S
 	if q.Door == "" {
 		return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
 	}
-	var estateIDs []string
-	err := s.DB.Read(ctx).Raw("SELECT DISTINCT estate_id FROM survey_homes WHERE survey_id = ?", v.ID).
-		Scan(&estateIDs).Error
+	estateIDs, err := store.All[string](s.DB.Read(ctx), "the estates of survey "+v.ID,
+		"SELECT DISTINCT estate_id FROM survey_homes WHERE survey_id = ?", v.ID)
 	if err != nil {
-		return nil, 0, fmt.Errorf("list the estates of survey %s: %w", v.ID, err)
+		return nil, 0, err
 	}
 	doors, found, err := registry.SearchDoors[Door](ctx, s.DB, l, q, estateIDs)
 	if len(doors) > 0 && doors[0].PropertyID == found[0].ID {

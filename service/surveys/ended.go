@@ -2,8 +2,8 @@ package surveys
 
 import (
 	"context"
-	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -16,10 +16,7 @@ ORDER BY v.closes_at, v.id`
 // EndedWithin lists the surveys of an estate, of its buildings and of its stairwells that are over, in the order of
 // their scheduled closing times.
 func (s *Service) EndedWithin(ctx context.Context, estateID string) ([]model.Survey, error) {
-	var rows []model.Survey
-	if err := s.DB.Read(ctx).Raw(endedWithin, map[string]any{"estate": estateID,
-		"now": s.Now()}).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the surveys within estate %s: %w", estateID, err)
-	}
-	return rows, nil
+	return store.All[model.Survey](s.DB.Read(ctx), "the surveys within estate "+estateID, endedWithin,
+		map[string]any{"estate": estateID,
+			"now": s.Now()})
 }

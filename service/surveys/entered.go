@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -79,8 +80,6 @@ WHERE survey_id IN ? AND channel <> 'mini_program' GROUP BY survey_id, estate_id
 // CountEntered counts, by survey and estate, the responses that staff typed in, or checked and counted for an
 // unverified resident (核对计入). It omits counts of zero.
 func (s *Service) CountEntered(ctx context.Context, surveyIDs []string) (counts []EnteredCount, _ error) {
-	if err := s.DB.Read(ctx).Raw(enteredByEstate, surveyIDs).Scan(&counts).Error; err != nil {
-		return nil, fmt.Errorf("count the responses that staff entered: %w", err)
-	}
-	return counts, nil
+	return store.All[EnteredCount](s.DB.Read(ctx), "the count of the responses that staff entered", enteredByEstate,
+		surveyIDs)
 }

@@ -84,9 +84,6 @@ func readInvitation(tx *gorm.DB, v *model.Survey) (messages.Notification, error)
 
 // readExtensionReason returns the reason for a survey's latest extension, or "" if it was never extended.
 func readExtensionReason(db *gorm.DB, surveyID string) (string, error) {
-	var reason string
-	if err := db.Raw("SELECT extension_reason FROM surveys WHERE id = ?", surveyID).Scan(&reason).Error; err != nil {
-		return "", fmt.Errorf("read the extension of survey %s: %w", surveyID, err)
-	}
-	return reason, nil
+	return store.Value[string](db, "the extension of survey "+surveyID,
+		"SELECT extension_reason FROM surveys WHERE id = ?", surveyID)
 }

@@ -39,10 +39,8 @@ func surveyOfMotion(tx *gorm.DB, query, motionID string) (*model.Survey, error) 
 // DetachFromMotion detaches a draft survey from its motion once that motion is gone, which makes it a standalone draft
 // again.
 func (s *Service) DetachFromMotion(tx *gorm.DB, v *model.Survey) error {
-	if err := tx.Exec("UPDATE surveys SET motion_id = '', updated_at = ? WHERE id = ?", s.Now(), v.ID).Error; err != nil {
-		return fmt.Errorf("release survey %s: %w", v.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "release survey "+v.ID, "UPDATE surveys SET motion_id = '', updated_at = ? WHERE id = ?",
+		s.Now(), v.ID)
 }
 
 // MotionTerms holds the scope, period and homes of a vote. A questionnaire that is attached to the vote's ballot (一户一表)
@@ -163,11 +161,7 @@ func (s *Service) AnswersOnForm(db *gorm.DB, formID string) (opinion.Answers, er
 }
 
 func formsOf(tx *gorm.DB, surveyID, propertyID string) ([]model.SurveyForm, error) {
-	var forms []model.SurveyForm
-	if err := tx.Raw(formsOfHome, surveyID, propertyID).Scan(&forms).Error; err != nil {
-		return nil, fmt.Errorf("read the forms of a home in survey %s: %w", surveyID, err)
-	}
-	return forms, nil
+	return store.All[model.SurveyForm](tx, "the forms of a home in survey "+surveyID, formsOfHome, surveyID, propertyID)
 }
 
 // CountedBallot describes the ballot that counts for a household, and the questionnaire form submitted with it.

@@ -199,13 +199,9 @@ func (s *Service) ListUnanswered(ctx context.Context, caller model.Caller) ([]mo
 }
 
 func (s *Service) waitingFor(db *gorm.DB, residentID string) ([]model.Survey, error) {
-	var rows []model.Survey
 	now := s.Now()
-	err := db.Raw(waitingForResident, now, residentID, residentID, residentID, now, now).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the surveys that wait for a resident: %w", err)
-	}
-	return rows, nil
+	return store.All[model.Survey](db, "the surveys that wait for a resident", waitingForResident, now, residentID,
+		residentID, residentID, now, now)
 }
 
 // noteAnswered marks a survey's invitation in the resident's inbox as answered, once none of the resident's homes still

@@ -16,11 +16,8 @@ opens_at = ?, closes_at = ? WHERE motion_id = ?`
 // FollowDraft copies a draft motion's community, scope and period to the questionnaire that is handed out with its
 // ballot (一户一表), if it has one.
 func (s *Service) FollowDraft(tx *gorm.DB, m *model.Motion) error {
-	err := tx.Exec(followDraft, m.AreaCode, m.ScopeType, m.ScopeID, m.ScopeLabel, m.OpensAt, m.ClosesAt, m.ID).Error
-	if err != nil {
-		return fmt.Errorf("move the questionnaire of motion %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "move the questionnaire of motion "+m.ID, followDraft, m.AreaCode, m.ScopeType, m.ScopeID,
+		m.ScopeLabel, m.OpensAt, m.ClosesAt, m.ID)
 }
 
 // CopyToMotion copies the questionnaire of the motion fromID, if it has one, to the draft motion m.

@@ -80,10 +80,7 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 		}
 		now := s.Now()
 		v.ClosedAt = &now
-		if err := tx.Exec("DELETE FROM begun_responses WHERE survey_id = ?", v.ID).Error; err != nil {
-			return fmt.Errorf("drop the drafts of survey %s: %w", v.ID, err)
-		}
-		return nil
+		return store.Exec(tx, "drop the drafts of survey "+v.ID, "DELETE FROM begun_responses WHERE survey_id = ?", v.ID)
 	})
 	if err != nil {
 		return nil, err

@@ -122,11 +122,8 @@ func pickRemark(remarks []Remark, digest string, isCase bool) (picked Remark, is
 // key is the remark's HMAC. A non-empty home (a home's id) limits the result to that home.
 func readOutcomes(db *gorm.DB, surveyID, home string) (map[string]model.SurveyRemark, error) {
 	const query = "SELECT * FROM survey_remarks WHERE survey_id = ? AND (? = '' OR property_id = ?)"
-	var rows []model.SurveyRemark
-	if err := db.Raw(query, surveyID, home, home).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the decided remarks of survey %s: %w", surveyID, err)
-	}
-	return slicex.KeyBy(rows, func(row model.SurveyRemark) string { return row.ID }), nil
+	rows, err := store.All[model.SurveyRemark](db, "the decided remarks of survey "+surveyID, query, surveyID, home, home)
+	return slicex.KeyBy(rows, func(row model.SurveyRemark) string { return row.ID }), err
 }
 
 // settleRemark stores staff's decision on the survey remark r: the case filed for it, or that it reports no real danger
@@ -151,8 +148,5 @@ func settleRemark(tx *gorm.DB, surveyID string, r Remark, ofHome []Remark) error
 		return nil
 	}
 	const unmark = "UPDATE survey_homes SET danger_at = NULL WHERE survey_id = ? AND property_id = ?"
-	if err := tx.Exec(unmark, surveyID, r.PropertyID).Error; err != nil {
-		return fmt.Errorf("end the task for a danger in survey %s: %w", surveyID, err)
-	}
-	return nil
+	return store.Exec(tx, "end the task for a danger in survey "+surveyID, unmark, surveyID, r.PropertyID)
 }

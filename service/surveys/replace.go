@@ -125,10 +125,7 @@ func (s *Service) updateHistory(tx *gorm.DB, earlier, row *model.SurveyResponse)
 	}
 	if row.Channel == model.SurveyByPhone {
 		const forget = "DELETE FROM replaced_responses WHERE survey_id = ? AND property_id = ?"
-		if err := tx.Exec(forget, row.SurveyID, row.PropertyID).Error; err != nil {
-			return fmt.Errorf("delete the replaced answers of survey %s: %w", row.SurveyID, err)
-		}
-		return nil
+		return store.Exec(tx, "delete the replaced answers of survey "+row.SurveyID, forget, row.SurveyID, row.PropertyID)
 	}
 	if isRepeat, err := s.isSameResponse(earlier, row); err != nil || isRepeat {
 		return err
@@ -143,10 +140,7 @@ func (s *Service) updateHistory(tx *gorm.DB, earlier, row *model.SurveyResponse)
 		Sealed: earlier.Sealed, Version: earlier.Version, Late: earlier.Late, EnteredBy: earlier.EnteredBy,
 		AnsweredAt: earlier.AnsweredAt, ScanIDs: append([]string{}, scans[earlier.ID]...),
 	}
-	if err := tx.Create(&replaced).Error; err != nil {
-		return fmt.Errorf("store a replaced answer of survey %s: %w", row.SurveyID, err)
-	}
-	return nil
+	return store.Create(tx, "store a replaced answer of survey "+row.SurveyID, &replaced)
 }
 
 func (s *Service) isSameResponse(a, b *model.SurveyResponse) (bool, error) {

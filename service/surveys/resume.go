@@ -119,10 +119,7 @@ func deleteDraft(tx *gorm.DB, surveyID, residentID string) error {
 	if residentID == "" {
 		return nil
 	}
-	if err := tx.Exec(dropDraft, surveyID, residentID).Error; err != nil {
-		return fmt.Errorf("drop a draft of survey %s: %w", surveyID, err)
-	}
-	return nil
+	return store.Exec(tx, "drop a draft of survey "+surveyID, dropDraft, surveyID, residentID)
 }
 
 // dropStale deletes the draft responses of surveys that have closed.
@@ -135,9 +132,6 @@ func (s *Service) dropStale(ctx context.Context) error {
 		return nil
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec("DELETE "+staleMark, now).Error; err != nil {
-			return fmt.Errorf("drop stale drafts: %w", err)
-		}
-		return nil
+		return store.Exec(tx, "drop stale drafts", "DELETE "+staleMark, now)
 	})
 }

@@ -3,10 +3,10 @@ package voting
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
@@ -19,13 +19,9 @@ import (
 const isUnsealed = "m.stage = 'published' AND (m.count_until > ? OR m.hold_reason <> '')"
 
 func findRunningVotes(r *endings.Run, d *registry.Departure) (votes []model.Motion, err error) {
-	err = r.Tx.Raw("SELECT m.id, m.kind, m.title, m.published_at FROM motions m WHERE "+isUnsealed+
-		" AND m.id IN (SELECT motion_id FROM roll_properties WHERE property_id IN ?) ORDER BY m.id", r.Now,
-		d.Homes).Scan(&votes).Error
-	if err != nil {
-		return nil, fmt.Errorf("find the running votes of homes: %w", err)
-	}
-	return votes, nil
+	return store.All[model.Motion](r.Tx, "the running votes of homes",
+		"SELECT m.id, m.kind, m.title, m.published_at FROM motions m WHERE "+isUnsealed+
+			" AND m.id IN (SELECT motion_id FROM roll_properties WHERE property_id IN ?) ORDER BY m.id", r.Now, d.Homes)
 }
 
 // RequireSecondDuringVote sets r.NeedsSecond, so that a second staff member must confirm, if the person who leaves a

@@ -3,6 +3,7 @@ package voting
 import (
 	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/figurelog"
@@ -40,11 +41,10 @@ var ChangeConvener = registry.FollowEstate("motions", func(r *endings.Run, m reg
 	if drafts.RowsAffected > 0 {
 		r.Describe("%d 份表决草稿的召集人改为%s", drafts.RowsAffected, to.Office())
 	}
-	var titles []string
-	err = r.Tx.Raw("SELECT title FROM motions WHERE estate_id = @estate AND stage = 'published' ORDER BY id",
-		args).Scan(&titles).Error
+	titles, err := store.All[string](r.Tx, "the running votes of estate "+r.EstateID,
+		"SELECT title FROM motions WHERE estate_id = @estate AND stage = 'published' ORDER BY id", args)
 	if err != nil {
-		return fmt.Errorf("find the running votes of estate %s: %w", r.EstateID, err)
+		return err
 	}
 	for _, title := range titles {
 		r.Describe("表决《%s》照常进行，已公告的召集人和票箱地点不变，纸质票请移交%s", title, to.Name)

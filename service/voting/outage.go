@@ -69,11 +69,10 @@ func (s *Service) StartHeartbeat(ctx context.Context) error {
 		return s.DetectOutage(ctx)
 	}
 	now := s.Now()
-	var due []model.Motion
-	err = s.DB.Read(ctx).Raw("SELECT id, count_until FROM motions WHERE stage = 'published' AND count_until < ?",
-		now.Add(-longestGap)).Scan(&due).Error
+	due, err := store.All[model.Motion](s.DB.Read(ctx), "overdue votes",
+		"SELECT id, count_until FROM motions WHERE stage = 'published' AND count_until < ?", now.Add(-longestGap))
 	if err != nil {
-		return fmt.Errorf("find overdue votes: %w", err)
+		return err
 	}
 	for _, m := range due {
 		hold := model.Hold{Reason: model.HoldOutage, From: m.CountUntil, Until: now}

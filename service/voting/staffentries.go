@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/voting/count"
@@ -37,11 +38,8 @@ WHERE v.motion_id IN ? AND v.current_version > 1 AND c.staff_id <> '' AND c.word
 AND c.proof <> 'accepted' AND o.confirms = 0`
 
 func readReplacements(db *gorm.DB, motionIDs ...string) (map[string][]replacement, error) {
-	var rows []replacement
-	if err := db.Raw(replacements, motionIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the papers that replaced ballots from phones: %w", err)
-	}
-	return slicex.GroupBy(rows, func(r replacement) string { return r.Phone.MotionID }), nil
+	rows, err := store.All[replacement](db, "the papers that replaced ballots from phones", replacements, motionIDs)
+	return slicex.GroupBy(rows, func(r replacement) string { return r.Phone.MotionID }), err
 }
 
 // readDenials returns owners' denials of ballots (否认), keyed by vote id.

@@ -112,10 +112,7 @@ func (s *Service) storeAnswer(tx *gorm.DB, b *model.Binding, subject Subject, c 
 		return ErrTooManyHomes
 	}
 	row.ID = store.NewID()
-	if err := tx.Create(row).Error; err != nil {
-		return fmt.Errorf("store a waiting answer: %w", err)
-	}
-	return nil
+	return store.Create(tx, "store a waiting answer", row)
 }
 
 // isFinal reports whether an unverified resident's earlier answer to a poll or survey prevents her from answering

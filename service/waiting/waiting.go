@@ -98,10 +98,7 @@ func (s *Service) readAnswers(db *gorm.DB, where string, key any) (rows []*answe
 	values := answercount.Parameters(s.Now())
 	values["key"] = key
 	query := "SELECT " + answerColumns + answersFrom + where + " ORDER BY w.id DESC"
-	if err := db.Raw(query, values).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read waiting answers: %w", err)
-	}
-	return rows, nil
+	return store.All[*answer](db, "waiting answers", query, values)
 }
 
 // lockAnswers locks the given answers until the transaction ends, and returns them.

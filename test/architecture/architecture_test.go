@@ -487,6 +487,9 @@ func (r *tableReader) inspect(n ast.Node) bool {
 		if ok && slices.Contains(storeWrites, method.Sel.Name) && len(n.Args) > 1 {
 			r.note(r.tableOf(n.Args[1]), true, n)
 		}
+		if ok && method.Sel.Name == "Create" && len(n.Args) == 3 { // store.Create
+			r.note(r.tableOf(n.Args[2]), true, n)
+		}
 		if !ok || len(n.Args) == 0 || r.types[method.X].Type == nil || r.types[method.X].Type.String() != "*gorm.io/gorm.DB" {
 			return true
 		}

@@ -328,10 +328,8 @@ func (s *Service) enterPart(ctx context.Context, tx *gorm.DB, caller model.Calle
 // of a Galera cluster. If two clerks enter the same transaction at once on different nodes, this write makes one of
 // them fail.
 func noteReceipt(tx *gorm.DB, m *model.BankMovement, voucherID string) error {
-	if err := tx.Exec("UPDATE bank_movements SET voucher_id = ? WHERE id = ?", voucherID, m.ID).Error; err != nil {
-		return fmt.Errorf("note the receipt of bank movement %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "note the receipt of bank movement "+m.ID,
+		"UPDATE bank_movements SET voucher_id = ? WHERE id = ?", voucherID, m.ID)
 }
 
 // newReference returns the voucher number for a payment receipt made from this bank statement row. It is the bank's

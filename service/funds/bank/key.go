@@ -132,8 +132,6 @@ func (s *Service) completeRemark(tx *gorm.DB, known *model.BankMovement, r *name
 	if words == r.words || !strings.Contains(r.words, words) {
 		return nil
 	}
-	if err := tx.Exec("UPDATE bank_movements SET words = ? WHERE slot = ?", r.Words, known.Slot).Error; err != nil {
-		return fmt.Errorf("complete the remark of a bank movement: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "complete the remark of a bank movement", "UPDATE bank_movements SET words = ? WHERE slot = ?",
+		r.Words, known.Slot)
 }

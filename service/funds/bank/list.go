@@ -283,7 +283,7 @@ func (s *Service) ownedBy(db *gorm.DB, rows []Row) (map[string][]string, error) 
 	}
 	delete(spellings, "")
 	names := slices.Sorted(maps.Keys(spellings))
-	owners, err := store.ScanByIDs[struct{ NameIndex, PropertyID string }](db, "the payers' homes", ownersNamed, names)
+	owners, err := store.AllByIDs[struct{ NameIndex, PropertyID string }](db, "the payers' homes", ownersNamed, names)
 	out := map[string][]string{}
 	for _, o := range owners {
 		for _, name := range spellings[o.NameIndex] {

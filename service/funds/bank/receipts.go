@@ -62,7 +62,7 @@ WHERE reference IN ? AND direction = 'in'`
 // groupRows runs a query for the given keys in batches, and groups the resulting rows by keyOf.
 func groupRows[T any](db *gorm.DB, query string, keys []string, keyOf func(T) string) (map[string][]T, error) {
 	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
-	rows, err := store.ScanByIDs[T](db, "what is stored of a bank's list", query, keys)
+	rows, err := store.AllByIDs[T](db, "what is stored of a bank's list", query, keys)
 	return slicex.GroupBy(rows, keyOf), err
 }
 

@@ -2,7 +2,6 @@ package collection
 
 import (
 	"context"
-	"fmt"
 	"strings"
 
 	"gorm.io/gorm"
@@ -91,11 +90,7 @@ func saveOpened(tx *gorm.DB, c *model.Collection) error {
 
 func (s *Service) listCollectingEstates(ctx context.Context) ([]string, error) {
 	const query = "SELECT DISTINCT estate_id FROM collections WHERE stage = 'open'"
-	var estateIDs []string
-	if err := s.DB.Read(ctx).Raw(query).Scan(&estateIDs).Error; err != nil {
-		return nil, fmt.Errorf("list the estates with running collections: %w", err)
-	}
-	return estateIDs, nil
+	return store.All[string](s.DB.Read(ctx), "the estates with running collections", query)
 }
 
 // BackfillPauses pauses the collections that earlier releases kept running on an annulled or challenged vote.

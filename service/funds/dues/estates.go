@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model/quantity"
 )
 
@@ -30,11 +31,9 @@ WHEN v.kind = 'refund' AND NOT ` + isRemainder + ` THEN -v.amount ELSE 0 END)`
 
 // SumEstates returns the collection totals of the given estates, by estate id, in one SQL statement.
 func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
-	var rows []EstateSum
-	if err := db.Raw(sumsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("add up the collections of %d estates: %w", len(estateIDs), err)
-	}
-	return slicex.KeyBy(rows, func(row EstateSum) string { return row.EstateID }), nil
+	rows, err := store.All[EstateSum](db, fmt.Sprintf("the sum of the collections of %d estates", len(estateIDs)),
+		sumsOfEstates, estateIDs)
+	return slicex.KeyBy(rows, func(row EstateSum) string { return row.EstateID }), err
 }
 
 // HasOverpayment is the SQL condition that a home (alias h) has paid more to a collection (筹资) than it was asked for,

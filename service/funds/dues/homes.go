@@ -171,6 +171,6 @@ JOIN collections c ON c.id = h.collection_id WHERE h.id IN ? AND c.stage <> 'dra
 // FindAskedPledges returns, by pledge id, the fund-raising collection (筹资) and the home that each given pledge (认缴)
 // belongs to. Pledges that are not part of a published collection are left out.
 func FindAskedPledges(tx *gorm.DB, ids ...string) (map[string]*AskedPledge, error) {
-	rows, err := store.ScanByIDs[*AskedPledge](tx, "the collections of pledges", askedPledges, ids)
+	rows, err := store.AllByIDs[*AskedPledge](tx, "the collections of pledges", askedPledges, ids)
 	return slicex.KeyBy(rows, func(r *AskedPledge) string { return r.PledgeID }), err
 }

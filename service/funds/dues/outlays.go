@@ -62,12 +62,8 @@ func ReadCollection(tx *gorm.DB, id string) (*model.Collection, error) {
 // ListPublished returns an estate's published collections of money (筹资), newest first. purposeID is the estate's id; if
 // it is a lift plan's id instead, the list is empty.
 func ListPublished(tx *gorm.DB, purposeID string) (rows []model.Collection, _ error) {
-	err := tx.Raw("SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id",
-		purposeID).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the collections of %s: %w", purposeID, err)
-	}
-	return rows, nil
+	return store.All[model.Collection](tx, "the collections of "+purposeID,
+		"SELECT * FROM collections WHERE estate_id = ? AND stage <> 'draft' ORDER BY created_at DESC, id", purposeID)
 }
 
 // ChargeCollections stores which collections (筹资) pay for the expense v, which is being entered. If the id of a

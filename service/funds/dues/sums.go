@@ -33,10 +33,8 @@ type versioned[T any] struct {
 // must call it if it changes a published collection's homes, the amounts asked, its stage or its money. It need not be
 // called for a pledge (认缴), or for a receipt that is not yet booked.
 func OutdateSums(tx *gorm.DB, estateID string) error {
-	if err := tx.Exec("UPDATE ledgers SET sums_version = sums_version + 1"+ofEstate, estateID).Error; err != nil {
-		return fmt.Errorf("outdate the sums of estate %s: %w", estateID, err)
-	}
-	return nil
+	return store.Exec(tx, "outdate the sums of estate "+estateID,
+		"UPDATE ledgers SET sums_version = sums_version + 1"+ofEstate, estateID)
 }
 
 const ofEstate = " WHERE purpose_type = 'estate' AND purpose_id = ?"

@@ -54,11 +54,8 @@ func (s *Service) PreviewSettlement(ctx context.Context, planID string,
 }
 
 func moveSettlements(tx *gorm.DB, planID string, from, to model.SettlementStage) error {
-	err := tx.Exec("UPDATE lift_settlements SET stage = ? WHERE plan_id = ? AND stage = ?", to, planID, from).Error
-	if err != nil {
-		return fmt.Errorf("end the %s settlement of lift plan %s: %w", from, planID, err)
-	}
-	return nil
+	return store.Exec(tx, fmt.Sprintf("end the %s settlement of lift plan %s", from, planID),
+		"UPDATE lift_settlements SET stage = ? WHERE plan_id = ? AND stage = ?", to, planID, from)
 }
 
 // ProposeSettlement computes a lift's settlement (结算) and stores it for a second person to confirm. It replaces any

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -167,8 +168,5 @@ func (s *Service) LockRequest(tx *gorm.DB, residentID, id string) (*model.Bindin
 // EndIdleRequests ends residents' requests to link their account to a home (绑定), given by id. It ends only those that
 // are still pending and were made just to answer a poll or survey.
 func (s *Service) EndIdleRequests(tx *gorm.DB, ids []string) error {
-	if err := tx.Exec(endTies+" AND status = 'pending' AND to_answer = 1", s.Now(), ids).Error; err != nil {
-		return fmt.Errorf("end idle requests: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "end idle requests", endTies+" AND status = 'pending' AND to_answer = 1", s.Now(), ids)
 }

@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -187,11 +188,8 @@ const endedShownDays = 60
 // EndedBindingsOf returns a resident's bindings that staff ended recently, except where the resident has applied for
 // the home again.
 func (s *Service) EndedBindingsOf(ctx context.Context, residentID string) (rows []View, err error) {
-	err = s.DB.Read(ctx).Raw(boundFrom+`b.resident_id = ? AND b.ending_id <> '' AND b.decided_at > ? AND NOT EXISTS (
+	return store.All[View](s.DB.Read(ctx), "a resident's ended bindings",
+		boundFrom+`b.resident_id = ? AND b.ending_id <> '' AND b.decided_at > ? AND NOT EXISTS (
 SELECT 1 FROM bindings n WHERE n.resident_id = b.resident_id AND n.property_id = b.property_id AND n.id > b.id)
-ORDER BY b.id`, residentID, s.Now().AddDate(0, 0, -endedShownDays)).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list a resident's ended bindings: %w", err)
-	}
-	return rows, nil
+ORDER BY b.id`, residentID, s.Now().AddDate(0, 0, -endedShownDays))
 }

@@ -65,13 +65,8 @@ WHERE b.resident_id = @owner AND b.relation = 'owner' AND `
 // ListHouseholdRequests returns the binding requests of tenants and relatives that a resident can decide as an owner,
 // the oldest first, without the applicants' names.
 func (s *Service) ListHouseholdRequests(ctx context.Context, residentID string) ([]HouseholdRequest, error) {
-	var requests []HouseholdRequest
-	err := s.DB.Read(ctx).Raw(requestsToOwner+ownerCanAnswer+" ORDER BY r.id",
-		map[string]any{"owner": residentID, "now": s.Now()}).Scan(&requests).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the requests for an owner's homes: %w", err)
-	}
-	return requests, nil
+	return store.All[HouseholdRequest](s.DB.Read(ctx), "the requests for an owner's homes",
+		requestsToOwner+ownerCanAnswer+" ORDER BY r.id", map[string]any{"owner": residentID, "now": s.Now()})
 }
 
 func (s *Service) findHouseholdRequest(db *gorm.DB, residentID, id string) (*HouseholdRequest, error) {

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -89,11 +90,8 @@ func (s *Service) isAlreadyAdded(b model.Binding) bool {
 }
 
 func readAccountBindings(db *gorm.DB, residentID string) ([]model.Binding, error) {
-	var all []model.Binding
-	if err := db.Raw("SELECT * FROM bindings WHERE resident_id = ? ORDER BY id", residentID).Scan(&all).Error; err != nil {
-		return nil, fmt.Errorf("read a resident's bindings: %w", err)
-	}
-	return all, nil
+	return store.All[model.Binding](db, "a resident's bindings",
+		"SELECT * FROM bindings WHERE resident_id = ? ORDER BY id", residentID)
 }
 
 // findOwnedHomes returns the homes that a resident owns. The argument all holds the bindings (绑定) of the resident's

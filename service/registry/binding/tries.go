@@ -48,11 +48,8 @@ COUNT(CASE WHEN resident_id <> ? THEN 1 END) AS by_others FROM binding_tries WHE
 
 func (s *Service) countTries(db *gorm.DB, residentID, propertyID string) (tries wrongTries, _ error) {
 	today := quantity.DateOf(s.Now()).Start().UTC()
-	err := db.Raw(triesOfClaim, residentID, today, today, residentID, propertyID, s.triesCountFrom()).Scan(&tries).Error
-	if err != nil {
-		return tries, fmt.Errorf("count wrong tries: %w", err)
-	}
-	return tries, nil
+	return store.Value[wrongTries](db, "the count of wrong tries", triesOfClaim, residentID, today, today, residentID,
+		propertyID, s.triesCountFrom())
 }
 
 // triesCountFrom returns the start of the period in which failed attempts to link an account to a home (绑定) are
@@ -85,10 +82,7 @@ func (t wrongTries) matchingEnded(hasBoundOwner bool) PendingReason {
 // insertTry records a failed binding attempt.
 func (s *Service) insertTry(tx *gorm.DB, residentID, propertyID string) error {
 	try := model.BindingTry{ID: store.NewID(), PropertyID: propertyID, ResidentID: residentID, At: s.Now()}
-	if err := tx.Create(&try).Error; err != nil {
-		return fmt.Errorf("count a wrong try: %w", err)
-	}
-	return nil
+	return store.Create(tx, "count a wrong try", &try)
 }
 
 const textGuessed = "有人多次试着认领您家，不认识的话请联系社区\n%s，近60天内填错多次。今后再有人认领，都由社区当面核实。"

@@ -132,10 +132,7 @@ func (s *estateImport) removeUnused(units []string) error {
 		return fmt.Errorf("read outlined stairwells: %w", err)
 	}
 	s.removed.Units = append(s.removed.Units, rows...)
-	if err := s.tx.Exec("DELETE FROM units WHERE id IN ?", units).Error; err != nil {
-		return fmt.Errorf("remove outlined stairwells: %w", err)
-	}
-	return nil
+	return store.Exec(s.tx, "remove outlined stairwells", "DELETE FROM units WHERE id IN ?", units)
 }
 
 // toJSON returns the deleted rows as JSON, or nil if nothing was deleted.

@@ -133,10 +133,7 @@ func (r *reversal) checkReversible() error {
 }
 
 func (r *reversal) countRows(query string, named map[string]any) (n int64, err error) {
-	if err := r.tx.Raw(query, named).Scan(&n).Error; err != nil {
-		return 0, fmt.Errorf("see what rests on import %s: %w", r.id, err)
-	}
-	return n, nil
+	return store.Value[int64](r.tx, "what rests on import "+r.id, query, named)
 }
 
 // restoreHomes restores the previous state of the homes that the import changed.

@@ -260,12 +260,9 @@ func (s *Service) bindRepresentative(tx *gorm.DB, r *model.Representation) error
 }
 
 func endRepresented(tx *gorm.DB, ids []string, now time.Time) error {
-	err := tx.Exec(`UPDATE bindings SET status = 'ended', decided_at = ? WHERE status = 'verified'
-AND representation_id IN ?`, now, ids).Error
-	if err != nil {
-		return fmt.Errorf("end the bindings of representatives: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "end the bindings of representatives",
+		`UPDATE bindings SET status = 'ended', decided_at = ? WHERE status = 'verified'
+AND representation_id IN ?`, now, ids)
 }
 
 // EndExpired sets the status of expired representations (代表资格) and of their bindings to ended. Their rights lapse

@@ -61,10 +61,7 @@ type Entry struct {
 // with a Code is stored as a refusal.
 func (l *Log) Record(ctx context.Context, tx *gorm.DB, e Entry) error {
 	line := l.newLine(ctx, e)
-	if err := tx.Create(&line).Error; err != nil {
-		return fmt.Errorf("record in the audit log: %w", err)
-	}
-	return nil
+	return store.Create(tx, "record in the audit log", &line)
 }
 
 // RecordOn adds an audit log line for an action on one object. verb and reason may be empty.

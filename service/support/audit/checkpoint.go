@@ -88,7 +88,6 @@ func (l *Log) findEnd(db *gorm.DB) (logEnd, error) {
 // it at once.
 func (l *Log) Checkpoint(ctx context.Context) error {
 	for {
-		var waiting []model.AuditEntry
 		end, err := l.findEnd(l.DB.Read(ctx))
 		if err != nil {
 			return err
@@ -96,10 +95,10 @@ func (l *Log) Checkpoint(ctx context.Context) error {
 		if end.stored != nil && l.isAuthentic(*end.stored) {
 			l.writeAnchor(ctx, end.stored.Number)
 		}
-		err = l.DB.Read(ctx).Raw("SELECT id, seal FROM audit_log WHERE number = 0 ORDER BY id LIMIT ?", batch).
-			Scan(&waiting).Error
+		waiting, err := store.All[model.AuditEntry](l.DB.Read(ctx), "audit lines to number",
+			"SELECT id, seal FROM audit_log WHERE number = 0 ORDER BY id LIMIT ?", batch)
 		if err != nil {
-			return fmt.Errorf("find audit lines to number: %w", err)
+			return err
 		}
 		if len(waiting) == 0 {
 			return nil

@@ -1,11 +1,11 @@
 package audit
 
 import (
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -13,8 +13,6 @@ import (
 // to the audit log. The actor and the action are taken from the Entry argument.
 func ListObjects(db *gorm.DB, like Entry, since time.Time) (ids []string, _ error) {
 	const query = "SELECT DISTINCT object_id FROM audit_log WHERE actor_id = ? AND action = ? AND outcome = ? AND at > ?"
-	if err := db.Raw(query, like.Actor.ID, actionName(like), model.AuditDone, since).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("read the recent lines of %s: %w", like.Actor.ID, err)
-	}
-	return ids, nil
+	return store.All[string](db, "the recent lines of "+like.Actor.ID, query, like.Actor.ID, actionName(like),
+		model.AuditDone, since)
 }

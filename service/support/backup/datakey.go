@@ -54,8 +54,6 @@ func readSample(ctx context.Context, db *store.DB) (sample string, _ error) {
 	if there, err := db.HasTable(ctx, "signing_keys"); err != nil || !there {
 		return "", err
 	}
-	if err := db.Read(ctx).Raw("SELECT private_key FROM signing_keys LIMIT 1").Scan(&sample).Error; err != nil {
-		return "", fmt.Errorf("see whether the database is in use: %w", err)
-	}
-	return sample, nil
+	return store.Value[string](db.Read(ctx), "whether the database is in use",
+		"SELECT private_key FROM signing_keys LIMIT 1")
 }

@@ -75,11 +75,8 @@ const lastAutomatic = "state = 'verified' AND kind <> 'command'"
 
 // readLast returns the newest row of the backups table that meets a condition, or a zero row if there is none.
 func readLast(db *gorm.DB, where string, args ...any) (row model.Backup, _ error) {
-	err := db.Raw("SELECT * FROM backups WHERE "+where+" ORDER BY number DESC LIMIT 1", args...).Scan(&row).Error
-	if err != nil {
-		return row, fmt.Errorf("read the last backup: %w", err)
-	}
-	return row, nil
+	return store.Value[model.Backup](db, "the last backup",
+		"SELECT * FROM backups WHERE "+where+" ORDER BY number DESC LIMIT 1", args...)
 }
 
 func (s *Service) newRow(last model.Backup, kind model.BackupKind, state model.BackupState) model.Backup {

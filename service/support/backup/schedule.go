@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"log/slog"
 	"path/filepath"
 	"sync/atomic"
@@ -200,11 +199,8 @@ func (s *Service) isHourlyDue(ctx context.Context) (due bool, _ error) {
 	if err != nil || s.Now().Sub(good.StartedAt) < time.Hour || s.lookedAt.Swap(minute) == minute {
 		return false, err
 	}
-	err = s.DB.Read(ctx).Raw(hasNewBallot, map[string]any{"since": good.StartedAt.UTC()}).Scan(&due).Error
-	if err != nil {
-		return false, fmt.Errorf("look for ballots that no backup holds: %w", err)
-	}
-	return due, nil
+	return store.Value[bool](s.DB.Read(ctx), "ballots that no backup holds", hasNewBallot,
+		map[string]any{"since": good.StartedAt.UTC()})
 }
 
 func (s *Service) isUnderWay(b model.Backup) bool {

@@ -293,8 +293,5 @@ func (c Column) reencryptValues(ctx context.Context, db *store.DB, keys *vault.V
 }
 
 func listUploads(ctx context.Context, db *store.DB) (ids []string, _ error) {
-	if err := db.Read(ctx).Raw("SELECT id FROM files ORDER BY id").Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("list files: %w", err)
-	}
-	return ids, nil
+	return store.All[string](db.Read(ctx), "files", "SELECT id FROM files ORDER BY id")
 }

@@ -187,10 +187,7 @@ const (
 
 // replacedDays returns the stored days that a year's holiday notice would replace.
 func replacedDays(db *gorm.DB, year int, days []model.Holiday) (rows []model.Holiday, err error) {
-	if err := db.Raw(ofNotice, year, datesOf(days)).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the notice of %d: %w", year, err)
-	}
-	return rows, nil
+	return store.All[model.Holiday](db, fmt.Sprintf("the notice of %d", year), ofNotice, year, datesOf(days))
 }
 
 func datesOf(days []model.Holiday) []quantity.Date {

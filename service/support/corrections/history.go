@@ -36,10 +36,7 @@ func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
 	}
 	row := model.RecordCorrection{ID: e.id, Kind: k.Table, RecordID: id, ParentID: e.parentID, StaffID: e.StaffID,
 		At: e.At, Content: s.Vault.Encrypt(historyContent, string(content))}
-	if err := tx.Create(&row).Error; err != nil {
-		return fmt.Errorf("store a correction of %s: %w", id, err)
-	}
-	return nil
+	return store.Create(tx, "store a correction of "+id, &row)
 }
 
 // History returns a record's corrections, latest first. It includes the history of deleted records that belonged to

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/files"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -65,8 +66,5 @@ func moveToHistory(tx *gorm.DB, k Kind, r *Record, e *Entry) error {
 	if err := tx.Exec(handOver, e.parentID, r.id, r.id).Error; err != nil {
 		return fmt.Errorf("move the history of %s %s: %w", k.Table, r.id, err)
 	}
-	if err := tx.Exec("DELETE FROM "+k.Table+" WHERE id = ?", r.id).Error; err != nil {
-		return fmt.Errorf("withdraw %s %s: %w", k.Table, r.id, err)
-	}
-	return nil
+	return store.Exec(tx, "withdraw "+k.Table+" "+r.id, "DELETE FROM "+k.Table+" WHERE id = ?", r.id)
 }

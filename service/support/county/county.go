@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -100,8 +101,5 @@ const estatesOfResident = `SELECT * FROM estates WHERE id IN
 // ListResidentEstates returns the estates in which a resident's account is linked to a home (绑定), whether the link is
 // verified or still pending.
 func ListResidentEstates(db *gorm.DB, residentID string) (estates []model.Estate, _ error) {
-	if err := db.Raw(estatesOfResident, residentID).Scan(&estates).Error; err != nil {
-		return nil, fmt.Errorf("find a resident's estates: %w", err)
-	}
-	return estates, nil
+	return store.All[model.Estate](db, "a resident's estates", estatesOfResident, residentID)
 }

@@ -158,12 +158,8 @@ func RenameOffice(tx *gorm.DB, street model.Area) error {
 	if err != nil {
 		return err
 	}
-	err = tx.Exec("UPDATE departments SET name = ? WHERE code = ? AND valid_until = ''", street.Office(),
-		d.OfficeCode(street.Code)).Error
-	if err != nil {
-		return fmt.Errorf("rename the office of %s: %w", street.Code, err)
-	}
-	return nil
+	return store.Exec(tx, "rename the office of "+street.Code,
+		"UPDATE departments SET name = ? WHERE code = ? AND valid_until = ''", street.Office(), d.OfficeCode(street.Code))
 }
 
 // localNames holds the names of departments that include a place name: first the name in the default county, then the

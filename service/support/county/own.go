@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -19,11 +20,10 @@ type Setting[T any] string
 // Read returns the values set by the street that contains the area, keyed by code. For the county's area it returns the
 // county's own values.
 func (k Setting[T]) Read(db *gorm.DB, area string) (map[string]T, error) {
-	var rows []model.AreaSetting
-	err := db.Raw("SELECT * FROM area_settings WHERE area_code = ? AND kind = ?", model.StreetOf(area), string(k)).
-		Scan(&rows).Error
+	rows, err := store.All[model.AreaSetting](db, fmt.Sprintf("the settings of kind %s", k),
+		"SELECT * FROM area_settings WHERE area_code = ? AND kind = ?", model.StreetOf(area), string(k))
 	if err != nil {
-		return nil, fmt.Errorf("read the settings of kind %s: %w", k, err)
+		return nil, err
 	}
 	values := make(map[string]T, len(rows))
 	for _, row := range rows {

@@ -170,10 +170,8 @@ func CloseTasks(r *Run, endingID string) error { return CloseTasksAt(r, endingID
 // not empty, it closes only the tasks that point to that page of the staff console. r supplies the transaction and the
 // time.
 func CloseTasksAt(r *Run, endingID, link string) error {
-	if err := r.Tx.Exec(closeTasks+" AND ? IN ('', link)", r.Now, endingID, link).Error; err != nil {
-		return fmt.Errorf("close the tasks of ending %s: %w", endingID, err)
-	}
-	return nil
+	return store.Exec(r.Tx, "close the tasks of ending "+endingID, closeTasks+" AND ? IN ('', link)", r.Now, endingID,
+		link)
 }
 
 // CompleteTask marks as done one follow-up task that a change record (变更登记) put on the to-do list, and records how the

@@ -135,10 +135,7 @@ func (r *Run) Load(key string, into any) error {
 func (r *Run) AddTask(text, link string) error {
 	r.Describe("交街道处理：%s", text)
 	task := model.EndingTask{ID: store.NewID(), EndingID: r.ID, Text: store.FitColumn(text, 500), Link: link}
-	if err := r.Tx.Create(&task).Error; err != nil {
-		return fmt.Errorf("add a task to ending %s: %w", r.ID, err)
-	}
-	return nil
+	return store.Create(r.Tx, "add a task to ending "+r.ID, &task)
 }
 
 // Effective is an SQL subquery that other packages use in place of a table. It selects the change records (变更登记) that
@@ -156,8 +153,6 @@ func IsProposed(kind, subject string) string {
 // to another community.
 func (r *Run) MoveEstate(areaCode string) error {
 	r.AreaCode = areaCode
-	if err := r.Tx.Exec("UPDATE endings SET area_code = ? WHERE estate_id = ?", areaCode, r.EstateID).Error; err != nil {
-		return fmt.Errorf("move the endings of estate %s: %w", r.EstateID, err)
-	}
-	return nil
+	return store.Exec(r.Tx, "move the endings of estate "+r.EstateID,
+		"UPDATE endings SET area_code = ? WHERE estate_id = ?", areaCode, r.EstateID)
 }

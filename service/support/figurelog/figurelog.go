@@ -81,10 +81,7 @@ func insertChanges(tx *gorm.DB, rows ...[]any) error {
 // changes to them are pending in the log.
 func ListSubjects(db *gorm.DB, kinds ...Kind) (subjects []Subject, err error) {
 	const query = "SELECT DISTINCT kind, subject_id AS id FROM figure_changes WHERE kind IN ?"
-	if err := db.Raw(query, kinds).Scan(&subjects).Error; err != nil {
-		return nil, fmt.Errorf("find whose figures have changed: %w", err)
-	}
-	return subjects, nil
+	return store.All[Subject](db, "whose figures have changed", query, kinds)
 }
 
 // AgeOfOldest returns how long the oldest logged change of the given kinds has been waiting for the cached statistics

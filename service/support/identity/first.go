@@ -19,11 +19,8 @@ var ErrHasAccounts = fault.New(fault.Conflict, "setup_done", "系统已完成初
 
 // HasAccounts reports whether any staff account exists.
 func HasAccounts(db *gorm.DB) (bool, error) {
-	var ids []string
-	if err := db.Raw("SELECT id FROM staff LIMIT 1").Scan(&ids).Error; err != nil {
-		return false, fmt.Errorf("look for an account: %w", err)
-	}
-	return len(ids) > 0, nil
+	ids, err := store.All[string](db, "an account", "SELECT id FROM staff LIMIT 1")
+	return len(ids) > 0, err
 }
 
 // CheckFirstAccounts validates the initial accounts of a new installation. Error locations point into body.accounts.

@@ -85,11 +85,7 @@ func (s *Service) TelephoneOf(ctx context.Context, areaCode string) (string, err
 // Telephone returns the number that an area's residents should call: the area's own, or else its street's. Unlike
 // TelephoneOf, it can run inside a transaction.
 func Telephone(db *gorm.DB, areaCode string) (string, error) {
-	var number string
-	if err := db.Raw(telephoneOf, areaCode).Scan(&number).Error; err != nil {
-		return "", fmt.Errorf("find the telephone of area %s: %w", areaCode, err)
-	}
-	return number, nil
+	return store.Value[string](db, "the telephone of area "+areaCode, telephoneOf, areaCode)
 }
 
 // FindOffice returns the office that an area's residents should visit: the area's own, or the street's if only the

@@ -31,12 +31,8 @@ func (s *Service) Phone(ctx context.Context, code string) (string, error) {
 
 // AttachPhone stores, encrypted, a number returned by Phone as the resident's verified phone number.
 func (s *Service) AttachPhone(_ context.Context, tx *gorm.DB, residentID, number string) error {
-	err := tx.Exec("UPDATE residents SET phone = ?, phone_index = ? WHERE id = ?",
-		s.Vault.Encrypt(residentPhone, number), s.Vault.Index(residentPhone, number), residentID).Error
-	if err != nil {
-		return fmt.Errorf("keep a resident's phone: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "keep a resident's phone", "UPDATE residents SET phone = ?, phone_index = ? WHERE id = ?",
+		s.Vault.Encrypt(residentPhone, number), s.Vault.Index(residentPhone, number), residentID)
 }
 
 // VerifyPhone exchanges a WeChat phone code for the number, and stores it as the resident's verified phone number.
@@ -65,12 +61,10 @@ func (s *Service) Resident(ctx context.Context, id string) (resident model.Resid
 // resident ID.
 func (s *Service) FindByPhones(db *gorm.DB, numbers []string) (map[string]string, error) {
 	byIndex := slicex.KeyBy(numbers, func(number string) string { return s.Vault.Index(residentPhone, number) })
-	var residents []model.Resident
 	const query = "SELECT id, phone_index FROM residents WHERE phone_index IN ?"
-	if err := db.Raw(query, slices.Collect(maps.Keys(byIndex))).Scan(&residents).Error; err != nil {
-		return nil, fmt.Errorf("find the residents of %d numbers: %w", len(numbers), err)
-	}
-	return slicex.ToMap(residents, func(r model.Resident) (string, string) { return r.ID, byIndex[r.PhoneIndex] }), nil
+	residents, err := store.All[model.Resident](db, fmt.Sprintf("the residents of %d numbers", len(numbers)), query,
+		slices.Collect(maps.Keys(byIndex)))
+	return slicex.ToMap(residents, func(r model.Resident) (string, string) { return r.ID, byIndex[r.PhoneIndex] }), err
 }
 
 // ReadPhones returns the WeChat-verified phone numbers of the given residents, by resident ID.
@@ -101,21 +95,12 @@ func HoldResident(db *store.DB, tx *gorm.DB, id string) (*model.Resident, error)
 // ResidentsByPhone returns the IDs of the residents who have verified the phone number with the given search hash,
 // oldest account first.
 func ResidentsByPhone(db *gorm.DB, phoneIndex string) ([]string, error) {
-	var ids []string
-	err := db.Raw("SELECT id FROM residents WHERE phone_index = ? ORDER BY created_at, id", phoneIndex).Scan(&ids).Error
-	if err != nil {
-		return nil, fmt.Errorf("find the residents of a phone: %w", err)
-	}
-	return ids, nil
+	return store.All[string](db, "the residents of a phone",
+		"SELECT id FROM residents WHERE phone_index = ? ORDER BY created_at, id", phoneIndex)
 }
 
 // OpenIDOf returns a resident's WeChat openid for the given AppID, or "" if there is none.
 func OpenIDOf(db *gorm.DB, residentID, appID string) (string, error) {
-	var openID string
-	err := db.Raw("SELECT open_id FROM wechat_accounts WHERE resident_id = ? AND app_id = ? LIMIT 1", residentID,
-		appID).Scan(&openID).Error
-	if err != nil {
-		return "", fmt.Errorf("find a resident's WeChat: %w", err)
-	}
-	return openID, nil
+	return store.Value[string](db, "a resident's WeChat",
+		"SELECT open_id FROM wechat_accounts WHERE resident_id = ? AND app_id = ? LIMIT 1", residentID, appID)
 }

@@ -104,9 +104,6 @@ AND NOT EXISTS (SELECT 1 FROM privacy_acceptances a WHERE a.resident_id = r.id A
 // Accept records, once, that a resident agreed to a version of the privacy notice. The version must have passed
 // CheckPrivacy.
 func (s *Service) Accept(tx *gorm.DB, residentID, version string) error {
-	err := tx.Exec(insertAcceptance, store.NewID(), version, s.Now(), residentID, version).Error
-	if err != nil {
-		return fmt.Errorf("keep the acceptance of the privacy notice: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "keep the acceptance of the privacy notice", insertAcceptance, store.NewID(), version, s.Now(),
+		residentID, version)
 }

@@ -72,8 +72,5 @@ func endSessions(tx *gorm.DB, kind model.SessionKind, subjectID, keep string) er
 // EndStaffSessions ends the sessions of all staff. A restore calls it, because a backup holds sessions that have been
 // revoked since.
 func EndStaffSessions(tx *gorm.DB) error {
-	if err := tx.Exec("DELETE FROM sessions WHERE kind = ?", model.StaffSession).Error; err != nil {
-		return fmt.Errorf("end the staff's sessions: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "end the staff's sessions", "DELETE FROM sessions WHERE kind = ?", model.StaffSession)
 }

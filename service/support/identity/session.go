@@ -57,10 +57,7 @@ func (s *Service) sessionLifetime(kind model.SessionKind) time.Duration {
 }
 
 func insertSession(tx *gorm.DB, session model.Session) error {
-	if err := tx.Create(&session).Error; err != nil {
-		return fmt.Errorf("open a session: %w", err)
-	}
-	return nil
+	return store.Create(tx, "open a session", &session)
 }
 
 const findSession = `SELECT s.id, s.kind, s.subject_id, s.seen_at, s.expires_at, s.created_at, a.password_at,

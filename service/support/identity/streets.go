@@ -166,11 +166,10 @@ func MayAdoptCounty(db *gorm.DB, by model.Caller) (bool, error) {
 	if err != nil || by.Role != model.RoleAdmin || d.IsShared() || !d.IsFirst(by.AreaCode) {
 		return false, err
 	}
-	var n int64
-	err = db.Raw("SELECT COUNT(*) FROM staff WHERE role = 'admin' AND area_code = ? AND disabled_at IS NULL",
-		d.County.Code).Scan(&n).Error
+	n, err := store.Value[int64](db, "the county's administrator",
+		"SELECT COUNT(*) FROM staff WHERE role = 'admin' AND area_code = ? AND disabled_at IS NULL", d.County.Code)
 	if err != nil {
-		return false, fmt.Errorf("look for the county's administrator: %w", err)
+		return false, err
 	}
 	return n == 0, nil
 }

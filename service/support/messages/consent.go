@@ -132,10 +132,7 @@ func (s *Service) insertConsentEntry(tx *gorm.DB, b *model.TemplateConsent, e mo
 		return fmt.Errorf("enter a consent: %w", err)
 	}
 	b.Allowed += e.Delta
-	if err := tx.Exec(setConsent, b.Allowed, e.At, b.ResidentID, b.TemplateID).Error; err != nil {
-		return fmt.Errorf("change a balance of consents: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "change a balance of consents", setConsent, b.Allowed, e.At, b.ResidentID, b.TemplateID)
 }
 
 func (s *Service) changeConsent(tx *gorm.DB, c consentChange, delta int) error {

@@ -128,10 +128,7 @@ GROUP BY push_code ORDER BY push_code`
 // CountBlocked counts, by errcode, the last day's pushes that WeChat rejected because of a deleted template, a ban or a
 // sensitive word.
 func (s *Service) CountBlocked(ctx context.Context) (blocked []Blocked, _ error) {
-	if err := s.DB.Read(ctx).Raw(countBlocked, s.Now().Add(-usefulFor)).Scan(&blocked).Error; err != nil {
-		return nil, fmt.Errorf("count blocked messages: %w", err)
-	}
-	return blocked, nil
+	return store.All[Blocked](s.DB.Read(ctx), "the count of blocked messages", countBlocked, s.Now().Add(-usefulFor))
 }
 
 // ErrNotDead is returned when staff try to resend a message that needs no resending. A message can be resent only if

@@ -1,11 +1,12 @@
 package messages
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
+
+	"gongdi/internal/store"
 )
 
 // The kinds of message that notify owners of something that staff entered in their name.
@@ -50,8 +51,6 @@ func FindToldOfPaper(db *gorm.DB, motionID string, residents []string) (told []s
 	if len(residents) == 0 {
 		return nil, nil
 	}
-	if err := db.Raw(toldOfPaper, residents, motionID, BallotEntered).Scan(&told).Error; err != nil {
-		return nil, fmt.Errorf("find who was told of papers in motion %s: %w", motionID, err)
-	}
-	return told, nil
+	return store.All[string](db, "who was told of papers in motion "+motionID, toldOfPaper, residents, motionID,
+		BallotEntered)
 }

@@ -114,19 +114,13 @@ WHERE about_type = ? AND about_id = ? AND resident_id = ? AND asks <> 0`
 // MarkAnswered marks the messages that asked a resident to respond about an object as answered and read. Call it in the
 // transaction that stores the answer.
 func MarkAnswered(tx *gorm.DB, resident, aboutType, aboutID string) error {
-	if err := tx.Exec(markAnsweredBy, aboutType, aboutID, resident).Error; err != nil {
-		return fmt.Errorf("note the answer about %s %s: %w", aboutType, aboutID, err)
-	}
-	return nil
+	return store.Exec(tx, "note the answer about "+aboutType+" "+aboutID, markAnsweredBy, aboutType, aboutID, resident)
 }
 
 // MarkDecided clears the "response needed" flag (Asks) on all messages about an object, once the matter is settled and
 // nobody needs to respond.
 func MarkDecided(tx *gorm.DB, aboutType, aboutID string) error {
-	if err := tx.Exec(markAnswered, aboutType, aboutID).Error; err != nil {
-		return fmt.Errorf("note that %s %s is decided: %w", aboutType, aboutID, err)
-	}
-	return nil
+	return store.Exec(tx, "note that "+aboutType+" "+aboutID+" is decided", markAnswered, aboutType, aboutID)
 }
 
 // newMessage returns the notification as an inbox message without a recipient.
@@ -204,13 +198,9 @@ func (s *Service) InboxOf(ctx context.Context, caller model.Caller, offset, limi
 // ListUnread returns the unread messages of the caller's inbox without their texts, the newest first. It leaves out
 // those that a later message about the same object replaces.
 func (s *Service) ListUnread(ctx context.Context, caller model.Caller) ([]model.InboxMessage, error) {
-	var unread []model.InboxMessage
 	query := "SELECT id, kind, about_type, about_id, at FROM resident_tidings t WHERE read_at IS NULL AND " +
 		ofReader(caller) + newestOfThing + " ORDER BY at DESC, id DESC"
-	if err := s.DB.Read(ctx).Raw(query, caller.ID).Scan(&unread).Error; err != nil {
-		return nil, fmt.Errorf("list unread messages: %w", err)
-	}
-	return unread, nil
+	return store.All[model.InboxMessage](s.DB.Read(ctx), "unread messages", query, caller.ID)
 }
 
 const (
@@ -234,10 +224,7 @@ func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) 
 // MarkRead marks a message as read. Only the time of the first reading is stored.
 func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec(markRead+ofReader(caller), s.Now(), id, caller.ID).Error; err != nil {
-			return fmt.Errorf("note that a message was read: %w", err)
-		}
-		return nil
+		return store.Exec(tx, "note that a message was read", markRead+ofReader(caller), s.Now(), id, caller.ID)
 	})
 }
 
@@ -245,10 +232,7 @@ func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string) 
 func (s *Service) MarkAllRead(ctx context.Context, caller model.Caller) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
-		if err := tx.Exec(markAllRead+ofReader(caller), now, now, caller.ID).Error; err != nil {
-			return fmt.Errorf("note that all messages were read: %w", err)
-		}
-		return nil
+		return store.Exec(tx, "note that all messages were read", markAllRead+ofReader(caller), now, now, caller.ID)
 	})
 }
 

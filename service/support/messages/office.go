@@ -46,10 +46,7 @@ const StaffedCommunities = "SELECT area_code FROM staff WHERE disabled_at IS NUL
 func HasStreetAccount(db *gorm.DB, area string) (has bool, _ error) {
 	const query = `SELECT COUNT(*) > 0 FROM staff WHERE disabled_at IS NULL AND role = 'street'
 AND SUBSTR(?, 1, LENGTH(area_code)) = area_code`
-	if err := db.Raw(query, area).Scan(&has).Error; err != nil {
-		return false, fmt.Errorf("find the accounts of a street: %w", err)
-	}
-	return has, nil
+	return store.Value[bool](db, "the accounts of a street", query, area)
 }
 
 // ListStaffedDesks returns the codes of the offices that can handle a case (诉求) in an area: the departments and the

@@ -102,9 +102,7 @@ func (s *Service) matchEvents(ctx context.Context) error {
 // content moderation request (内容审核).
 func (s *Service) DeleteOldEvents(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Exec("DELETE FROM platform_events WHERE at < ?", s.Now().Add(-eventRetention)).Error; err != nil {
-			return fmt.Errorf("forget events of the platform: %w", err)
-		}
-		return nil
+		return store.Exec(tx, "forget events of the platform", "DELETE FROM platform_events WHERE at < ?",
+			s.Now().Add(-eventRetention))
 	})
 }

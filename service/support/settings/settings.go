@@ -118,11 +118,8 @@ func Save(tx *gorm.DB, keys *vault.Vault, values map[string]string) error {
 
 // Add stores a new setting. If the name exists, the error wraps gorm.ErrDuplicatedKey.
 func Add(tx *gorm.DB, keys *vault.Vault, name, value string) error {
-	err := tx.Exec("INSERT INTO settings (name, content) VALUES (?, ?)", name, keys.Encrypt(Field, value)).Error
-	if err != nil {
-		return fmt.Errorf("store the setting %s: %w", name, err)
-	}
-	return nil
+	return store.Exec(tx, "store the setting "+name, "INSERT INTO settings (name, content) VALUES (?, ?)", name,
+		keys.Encrypt(Field, value))
 }
 
 // AddIfMissing stores a setting in a transaction of its own, unless it exists: another replica may have been first.

@@ -1,7 +1,6 @@
 package sms
 
 import (
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -36,11 +35,8 @@ type smsDay struct {
 
 // CountSentOn returns how many SMS count against a street's daily limit on the day of the given time.
 func CountSentOn(db *gorm.DB, street string, at time.Time) (sent int, _ error) {
-	err := db.Raw("SELECT sent FROM sms_days WHERE street = ? AND day = ?", street, quantity.DateOf(at)).Scan(&sent).Error
-	if err != nil {
-		return 0, fmt.Errorf("count the day's SMS: %w", err)
-	}
-	return sent, nil
+	return store.Value[int](db, "the count of the day's SMS", "SELECT sent FROM sms_days WHERE street = ? AND day = ?",
+		street, quantity.DateOf(at))
 }
 
 // holdDay locks a street's daily SMS counter until the transaction ends, and returns its value.

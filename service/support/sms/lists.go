@@ -7,6 +7,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 )
 
 // isSet is an SQL fragment that means IS NOT NULL for a timestamp. It is written as a range so that SQLite uses the
@@ -32,10 +33,8 @@ func ListRuns(db *gorm.DB, motionID string) ([]Run, error) {
 
 // CountRuns returns how many SMS batches a vote has.
 func CountRuns(db *gorm.DB, motionID string) (runs int, _ error) {
-	if err := db.Raw("SELECT COUNT(*) FROM sms_runs WHERE motion_id = ?", motionID).Scan(&runs).Error; err != nil {
-		return 0, fmt.Errorf("count the SMS runs of motion %s: %w", motionID, err)
-	}
-	return runs, nil
+	return store.Value[int](db, "the count of the SMS runs of motion "+motionID,
+		"SELECT COUNT(*) FROM sms_runs WHERE motion_id = ?", motionID)
 }
 
 // ListStopped returns the stopped SMS batches of all streets with their message counts, newest first.
@@ -83,10 +82,7 @@ func ListMessages(db *gorm.DB, runIDs ...string) ([]Message, error) {
 }
 
 func queryMessages(db *gorm.DB, where string, args ...any) (found []Message, _ error) {
-	if err := db.Raw("SELECT * FROM sms_messages WHERE "+where, args...).Scan(&found).Error; err != nil {
-		return nil, fmt.Errorf("read SMS: %w", err)
-	}
-	return found, nil
+	return store.All[Message](db, "SMS", "SELECT * FROM sms_messages WHERE "+where, args...)
 }
 
 // FindPullFailure returns the error code with which polling the SMS provider for a delivery receipt (回执) failed, for

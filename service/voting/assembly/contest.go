@@ -13,6 +13,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
@@ -129,10 +130,7 @@ func findOwners(db *gorm.DB, estateID string, o *model.Option) (owners []listedO
 	if id == "" {
 		where, id = "o.property_id = ?", o.PropertyID
 	}
-	if err := db.Raw(listedOwners+where, estateID, id).Scan(&owners).Error; err != nil {
-		return nil, fmt.Errorf("find a candidate among the owners of estate %s: %w", estateID, err)
-	}
-	return owners, nil
+	return store.All[listedOwner](db, "a candidate among the owners of estate "+estateID, listedOwners+where, estateID, id)
 }
 
 // linkCandidate finds an election candidate in the owners' list (业主名册), and stores the owner, home and building in the

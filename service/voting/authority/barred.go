@@ -124,10 +124,7 @@ func (s *Service) revokeBarred(tx *gorm.DB, b model.BarredAgent) error {
 			return err
 		}
 	}
-	if err := tx.Exec(revokeGrants, now, ids).Error; err != nil {
-		return fmt.Errorf("revoke the grants of a barred agent: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "revoke the grants of a barred agent", revokeGrants, now, ids)
 }
 
 func barEntry(caller model.Caller, id, verb string) audit.Entry {

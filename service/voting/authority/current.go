@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/roll"
@@ -41,12 +42,8 @@ func (s *Service) ListCurrentIn(ctx context.Context, estateIDs []string, endedAf
 
 func (s *Service) listCurrent(ctx context.Context, from string, args []any,
 	endedAfter time.Time) ([]model.Motion, error) {
-	var motions []model.Motion
 	args = append(args, endedAfter, endedAfter, s.Now())
-	if err := s.DB.Read(ctx).Raw("SELECT * "+from+currentOnly, args...).Scan(&motions).Error; err != nil {
-		return nil, fmt.Errorf("list a resident's current motions: %w", err)
-	}
-	return motions, nil
+	return store.All[model.Motion](s.DB.Read(ctx), "a resident's current motions", "SELECT * "+from+currentOnly, args...)
 }
 
 // FilterConcerning keeps only the motions that concern the calling resident, and modifies the given slice. It uses the

@@ -307,13 +307,8 @@ WHERE m.id = ? AND ? = 'result' AND g.agent_id > ? AND ` + helpedIn + " ORDER BY
 // pending counts as taking part. The argument last is the final id of the previous page, and most is the page size.
 func (s *Service) ResidentsToNotify(tx *gorm.DB, m *model.Motion, kind model.ReminderKind, silent bool, last string,
 	most int) ([]string, error) {
-	var residents []string
-	err := tx.Raw(residentsToNotify, m.ID, s.Now(), m.ID, m.ID, m.Kind, kind, silent, last,
-		m.ID, kind, last, most).Scan(&residents).Error
-	if err != nil {
-		return nil, fmt.Errorf("find whom to tell of motion %s: %w", m.ID, err)
-	}
-	return residents, nil
+	return store.All[string](tx, "whom to tell of motion "+m.ID, residentsToNotify, m.ID, s.Now(), m.ID, m.ID, m.Kind,
+		kind, silent, last, m.ID, kind, last, most)
 }
 
 var boundOwners = "SELECT DISTINCT t.resident_id FROM roll_properties p JOIN " + registry.ResidentLinks(homesOfOne) +
@@ -323,11 +318,7 @@ WHERE p.motion_id = ? AND p.voter_id = ? AND ` + roll.IsOwner
 // OwnersBound returns the ids of the resident accounts of a voter's owners. These are normally the people who owned the
 // homes when the voter roll was published, or their heirs.
 func OwnersBound(tx *gorm.DB, motionID, voterID string, now time.Time) ([]string, error) {
-	var ids []string
-	if err := tx.Raw(boundOwners, voterID, now, voterID, motionID, voterID).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("find the owners of voter %s: %w", voterID, err)
-	}
-	return ids, nil
+	return store.All[string](tx, "the owners of voter "+voterID, boundOwners, voterID, now, voterID, motionID, voterID)
 }
 
 // ExplainBoughtLater returns a Chinese explanation that the caller may not vote in a motion because they became an

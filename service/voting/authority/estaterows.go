@@ -72,10 +72,7 @@ func dropCopiedBars(r *endings.Run, m registry.Relocation) error {
 	if err := r.Load("bars", &ids); err != nil {
 		return err
 	}
-	err := r.Tx.Exec("DELETE FROM barred_agents WHERE id IN ? AND NOT EXISTS (SELECT 1 FROM "+endings.Effective+
-		" x WHERE x.kind = ? AND x.area_code = ? AND x.id > ?)", ids, registry.EstateMoved, m.From.AreaCode, r.ID).Error
-	if err != nil {
-		return fmt.Errorf("drop the copied bars: %w", err)
-	}
-	return nil
+	return store.Exec(r.Tx, "drop the copied bars",
+		"DELETE FROM barred_agents WHERE id IN ? AND NOT EXISTS (SELECT 1 FROM "+endings.Effective+
+			" x WHERE x.kind = ? AND x.area_code = ? AND x.id > ?)", ids, registry.EstateMoved, m.From.AreaCode, r.ID)
 }

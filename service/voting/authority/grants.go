@@ -383,11 +383,9 @@ func readGrantDetails(tx *gorm.DB, grants []model.Grant) ([]GrantDetails, error)
 }
 
 func usedGrant(tx *gorm.DB, id string) (bool, error) {
-	var n int64
-	if err := tx.Raw("SELECT COUNT(*) FROM ballots WHERE grant_id = ?", id).Scan(&n).Error; err != nil {
-		return false, fmt.Errorf("find what was cast under grant %s: %w", id, err)
-	}
-	return n > 0, nil
+	n, err := store.Value[int64](tx, "what was cast under grant "+id, "SELECT COUNT(*) FROM ballots WHERE grant_id = ?",
+		id)
+	return n > 0, err
 }
 
 func readGrant(tx *gorm.DB, query string, arg any) (*model.Grant, error) {
@@ -408,8 +406,5 @@ var EraseGrantNames = store.EmptyColumns("grants", "agent_name", "principal_name
 func RevokeGrantsOf(tx *gorm.DB, residentID string, now time.Time) error {
 	const revoke = `UPDATE grants SET status = 'revoked', ended_at = ? WHERE (principal_id = ? OR agent_id = ?)
 AND status IN ('offered', 'pending', 'active')`
-	if err := tx.Exec(revoke, now, residentID, residentID).Error; err != nil {
-		return fmt.Errorf("revoke the grants of a resident: %w", err)
-	}
-	return nil
+	return store.Exec(tx, "revoke the grants of a resident", revoke, now, residentID, residentID)
 }

@@ -2,9 +2,9 @@ package authority
 
 import (
 	"context"
-	"fmt"
 	"time"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -25,10 +25,6 @@ ORDER BY m.count_until, m.id`
 // ScrutiniesOf returns the running motions in which the caller is a scrutineer (监票人), each with the number of paper
 // ballots that await checking.
 func (s *Service) ScrutiniesOf(ctx context.Context, caller model.Caller) ([]Scrutiny, error) {
-	var rows []Scrutiny
-	if err := s.DB.Read(ctx).Raw(scrutiniesOfResident, caller.ID, model.StagePublished, s.Now()).
-		Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the motions of a scrutineer: %w", err)
-	}
-	return rows, nil
+	return store.All[Scrutiny](s.DB.Read(ctx), "the motions of a scrutineer", scrutiniesOfResident, caller.ID,
+		model.StagePublished, s.Now())
 }

@@ -2,11 +2,11 @@ package ballot
 
 import (
 	"cmp"
-	"fmt"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/surveys"
@@ -79,10 +79,6 @@ func (s *Service) updateAnswers(tx *gorm.DB, row *model.RollVoter) error {
 // firstHomeOf returns the id of a voter's first home on the voter roll. A voter may own several homes; the answers to a
 // ballot's questionnaire are stored under this one.
 func firstHomeOf(tx *gorm.DB, row *model.RollVoter) (string, error) {
-	var home string
-	if err := tx.Raw(motion.HomesOnRoll+" AND voter_id = ? ORDER BY position LIMIT 1", row.MotionID,
-		row.ID).Scan(&home).Error; err != nil {
-		return "", fmt.Errorf("find the home of voter %s: %w", row.ID, err)
-	}
-	return home, nil
+	return store.Value[string](tx, "the home of voter "+row.ID,
+		motion.HomesOnRoll+" AND voter_id = ? ORDER BY position LIMIT 1", row.MotionID, row.ID)
 }

@@ -111,11 +111,10 @@ func (s *Service) decryptForArchive(b *model.Ballot) {
 // LastCastAt returns the time of a motion's latest ballot version that was recorded no later than until, or the zero
 // time if there is none.
 func LastCastAt(tx *gorm.DB, motionID string, until time.Time) (time.Time, error) {
-	var last model.Ballot
-	err := tx.Raw("SELECT cast_at FROM ballots WHERE motion_id = ? AND cast_at <= ? ORDER BY cast_at DESC LIMIT 1",
-		motionID, until).Scan(&last).Error
+	last, err := store.Value[model.Ballot](tx, "the last ballot of motion "+motionID,
+		"SELECT cast_at FROM ballots WHERE motion_id = ? AND cast_at <= ? ORDER BY cast_at DESC LIMIT 1", motionID, until)
 	if err != nil {
-		return time.Time{}, fmt.Errorf("find the last ballot of motion %s: %w", motionID, err)
+		return time.Time{}, err
 	}
 	return last.CastAt, nil
 }

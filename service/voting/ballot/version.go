@@ -119,11 +119,7 @@ func replayVersions(versions []model.Ballot) vote.Ledger {
 const ballotsOfVoter = "SELECT * FROM ballots WHERE motion_id = ? AND voter_id = ? ORDER BY version"
 
 func readBallots(tx *gorm.DB, motionID, voterID string) ([]model.Ballot, error) {
-	var rows []model.Ballot
-	if err := tx.Raw(ballotsOfVoter, motionID, voterID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the ballot versions of voter %s: %w", voterID, err)
-	}
-	return rows, nil
+	return store.All[model.Ballot](tx, "the ballot versions of voter "+voterID, ballotsOfVoter, motionID, voterID)
 }
 
 // appendVersion stores b as the newest version of a voter's ballot. It derives b's status from the earlier versions,

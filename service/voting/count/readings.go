@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 )
@@ -21,11 +22,7 @@ JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version 
 WHERE v.motion_id = ? AND v.choice IN ('agree', 'oppose', 'abstain') GROUP BY b.proof ORDER BY b.proof`
 
 func countProofs(tx *gorm.DB, m *model.Motion) ([]Proof, error) {
-	var rows []Proof
-	if err := tx.Raw(proofsOfMotion, m.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the proofs of motion %s: %w", m.ID, err)
-	}
-	return rows, nil
+	return store.All[Proof](tx, "the count of the proofs of motion "+m.ID, proofsOfMotion, m.ID)
 }
 
 // SilenceRuleResult is the result under the estate's own rule that non-voters follow the majority (从多数). It is shown

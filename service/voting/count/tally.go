@@ -12,6 +12,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
@@ -317,9 +318,5 @@ JOIN representations r ON r.id = b.representation_id
 WHERE v.motion_id = ? AND v.choice IN ('agree', 'oppose', 'abstain') GROUP BY r.basis ORDER BY r.basis`
 
 func countBases(tx *gorm.DB, m *model.Motion) ([]Basis, error) {
-	var rows []Basis
-	if err := tx.Raw(standingBases, m.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the representatives of motion %s: %w", m.ID, err)
-	}
-	return rows, nil
+	return store.All[Basis](tx, "the count of the representatives of motion "+m.ID, standingBases, m.ID)
 }

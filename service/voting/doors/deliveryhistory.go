@@ -50,10 +50,7 @@ func (s *Service) revealDelivery(db *gorm.DB, row model.Delivery) (*Delivery, er
 
 func readDeliveries(db *gorm.DB, motionID string, voterIDs ...string) (rows []model.Delivery, _ error) {
 	const query = "SELECT * FROM deliveries WHERE motion_id = ? AND voter_id IN ? ORDER BY at, id"
-	if err := db.Raw(query, motionID, voterIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the deliveries of motion %s: %w", motionID, err)
-	}
-	return rows, nil
+	return store.All[model.Delivery](db, "the deliveries of motion "+motionID, query, motionID, voterIDs)
 }
 
 // findDelivery returns one of a voter's deliveries. The id may lack its time, as that of an opening does for staff.

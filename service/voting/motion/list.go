@@ -2,7 +2,6 @@ package motion
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gongdi/internal/store"
@@ -17,11 +16,8 @@ AND opens_at <= ? AND closes_at > ? ORDER BY closes_at, id`
 // Motions whose voting is paused are included. They are ordered by closing time.
 func (s *Base) OpenAt(ctx context.Context, estateID string, scopes []string) ([]model.Motion, error) {
 	now := s.Now()
-	var rows []model.Motion
-	if err := s.DB.Read(ctx).Raw(openAtPlace, estateID, scopes, now, now).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the open motions of estate %s: %w", estateID, err)
-	}
-	return rows, nil
+	return store.All[model.Motion](s.DB.Read(ctx), "the open motions of estate "+estateID, openAtPlace, estateID, scopes,
+		now, now)
 }
 
 // Page holds the filters and paging of a list of motions.

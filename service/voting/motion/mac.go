@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
 )
@@ -133,10 +134,7 @@ func Authenticate(tx *gorm.DB, v *vault.Vault, id string) error {
 	if err != nil {
 		return err
 	}
-	if err := tx.Exec("UPDATE motions SET mac = ? WHERE id = ?", MAC(v, m, h), id).Error; err != nil {
-		return fmt.Errorf("authenticate motion %s: %w", id, err)
-	}
-	return nil
+	return store.Exec(tx, "authenticate motion "+id, "UPDATE motions SET mac = ? WHERE id = ?", MAC(v, m, h), id)
 }
 
 // KeepAuthentic runs change on a locked motion. If the motion is published and not yet ended, it also recomputes its

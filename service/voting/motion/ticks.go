@@ -1,10 +1,9 @@
 package motion
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/ticks"
 )
@@ -15,8 +14,5 @@ func (s *Base) StoreTick(tx *gorm.DB, caller model.Caller, m *model.Motion, c ti
 	if err != nil {
 		return err
 	}
-	if err := tx.Exec("UPDATE motions SET ticks = ? WHERE id = ?", changed, m.ID).Error; err != nil {
-		return fmt.Errorf("tick the checklist of motion %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "tick the checklist of motion "+m.ID, "UPDATE motions SET ticks = ? WHERE id = ?", changed, m.ID)
 }

@@ -161,11 +161,8 @@ func (s *Service) insertCall(tx *gorm.DB, m *model.Motion, session *model.CallSe
 }
 
 func dropOpenCall(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
-	err := tx.Exec("DELETE FROM phone_calls WHERE motion_id = ? AND staff_id = ? AND outcome = ''", m.ID, caller.ID).Error
-	if err != nil {
-		return fmt.Errorf("release a call of motion %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "release a call of motion "+m.ID,
+		"DELETE FROM phone_calls WHERE motion_id = ? AND staff_id = ? AND outcome = ''", m.ID, caller.ID)
 }
 
 // EraseCalls deletes the records of reminder calls, including their phone numbers.

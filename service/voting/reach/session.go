@@ -72,10 +72,8 @@ const runningSession = " WHERE motion_id = ? AND staff_id = ? AND ends_at > ?"
 
 func (s *Service) expireSessions(tx *gorm.DB, caller model.Caller, m *model.Motion) error {
 	now := s.Now()
-	if err := tx.Exec("UPDATE call_sessions SET ends_at = ?"+runningSession, now, m.ID, caller.ID, now).Error; err != nil {
-		return fmt.Errorf("stop calling for motion %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Exec(tx, "stop calling for motion "+m.ID, "UPDATE call_sessions SET ends_at = ?"+runningSession, now,
+		m.ID, caller.ID, now)
 }
 
 func (s *Service) findSession(db *gorm.DB, caller model.Caller, m *model.Motion) (*model.CallSession, error) {

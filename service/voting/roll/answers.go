@@ -1,12 +1,12 @@
 package roll
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/registry/rollquestion"
@@ -18,14 +18,8 @@ var ErrUndecided = fault.New(fault.Conflict, "roll_undecided", "名册上还有�
 // FindBasis returns the answers with which a motion's roll was published. It returns nil for a draft, and for a vote
 // that was published by a release without questions of the roll.
 func FindBasis(db *gorm.DB, motionID string) (*model.RollBasis, error) {
-	var rows []model.RollBasis
-	if err := db.Raw("SELECT * FROM roll_bases WHERE motion_id = ?", motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the basis of the roll of motion %s: %w", motionID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	return &rows[0], nil
+	return store.First[model.RollBasis](db, "the basis of the roll of motion "+motionID,
+		"SELECT * FROM roll_bases WHERE motion_id = ?", motionID)
 }
 
 // readEstate reads the motion's estate with the answers that apply to its roll: all of them for a draft, and otherwise

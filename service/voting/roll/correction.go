@@ -208,11 +208,7 @@ const appliedOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? AND 
 
 // AppliedTo returns the applied corrections of a motion's voter roll, in the order in which they were applied.
 func AppliedTo(tx *gorm.DB, motionID string) ([]model.RollCorrection, error) {
-	var rows []model.RollCorrection
-	if err := tx.Raw(appliedOfMotion, motionID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the corrections of motion %s: %w", motionID, err)
-	}
-	return rows, nil
+	return store.All[model.RollCorrection](tx, "the corrections of motion "+motionID, appliedOfMotion, motionID)
 }
 
 // CorrectionLines returns the applied voter roll corrections in their form in the signed evidence.

@@ -122,11 +122,10 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 		if len(p.homesOf(id)) > 0 {
 			continue
 		}
-		var n int
-		err := tx.Raw("SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ? AND choice <> ''", p.motion.ID,
-			id).Scan(&n).Error
+		n, err := store.Value[int](tx, "the count of the ballots that a correction of motion "+p.motion.ID+" strikes",
+			"SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ? AND choice <> ''", p.motion.ID, id)
 		if err != nil {
-			return 0, fmt.Errorf("count the ballots that a correction of motion %s strikes: %w", p.motion.ID, err)
+			return 0, err
 		}
 		lost += n
 	}

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -104,10 +105,7 @@ func dismissIfOffRoll(tx *gorm.DB, motionID, residentID string, now time.Time) e
 	if err != nil || isOnRoll {
 		return err
 	}
-	if err := tx.Exec(dismissScrutineer, now, motionID, residentID).Error; err != nil {
-		return fmt.Errorf("dismiss a scrutineer of motion %s: %w", motionID, err)
-	}
-	return nil
+	return store.Exec(tx, "dismiss a scrutineer of motion "+motionID, dismissScrutineer, now, motionID, residentID)
 }
 
 // notifyOwners asks the corrected homes' owners, present or on the roll, to check their ballots. It skips those in

@@ -70,11 +70,8 @@ ORDER BY m.closes_at, m.id`
 // ListRunningVotesOfHome returns the running votes whose voter roll includes a home. In these votes, the owners at the
 // time of publication keep the right to vote after a sale, unless the roll is corrected (名册更正).
 func (s *Service) ListRunningVotesOfHome(ctx context.Context, propertyID string) ([]model.Motion, error) {
-	var rows []model.Motion
-	if err := s.DB.Read(ctx).Raw(votesThatStay, propertyID, s.Now()).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the votes under way of home %s: %w", propertyID, err)
-	}
-	return rows, nil
+	return store.All[model.Motion](s.DB.Read(ctx), "the votes under way of home "+propertyID, votesThatStay, propertyID,
+		s.Now())
 }
 
 const votesThatStayAfterImport = `SELECT * FROM motions WHERE stage = 'published' 
@@ -88,11 +85,8 @@ ORDER BY closes_at, id`
 // given import of the owners' list (业主名册). In these votes, the owners at the time of publication keep the right to
 // vote.
 func (s *Service) ListRunningVotesOfImport(ctx context.Context, importID string) ([]model.Motion, error) {
-	var rows []model.Motion
-	if err := s.DB.Read(ctx).Raw(votesThatStayAfterImport, s.Now(), importID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the votes under way that import %s leaves as they are: %w", importID, err)
-	}
-	return rows, nil
+	return store.All[model.Motion](s.DB.Read(ctx), "the votes under way that import "+importID+" leaves as they are",
+		votesThatStayAfterImport, s.Now(), importID)
 }
 
 const voterByID = "SELECT * FROM roll_voters WHERE motion_id = ? AND id = ?"
@@ -111,11 +105,7 @@ const homesOfVoter = "SELECT * FROM roll_properties WHERE motion_id = ? AND vote
 
 // HomesOf returns a voter's homes, in voter roll order.
 func HomesOf(tx *gorm.DB, motionID, voterID string) ([]model.RollProperty, error) {
-	var homes []model.RollProperty
-	if err := tx.Raw(homesOfVoter, motionID, voterID).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("read the homes of voter %s: %w", voterID, err)
-	}
-	return homes, nil
+	return store.All[model.RollProperty](tx, "the homes of voter "+voterID, homesOfVoter, motionID, voterID)
 }
 
 const propertiesOfVoters = "SELECT * FROM roll_properties WHERE voter_id IN ? ORDER BY position"
@@ -126,9 +116,7 @@ func HomesByVoter(db *gorm.DB, voters []model.RollVoter) (map[string][]model.Rol
 		return nil, nil
 	}
 	ids := slicex.Map(voters, func(v model.RollVoter) string { return v.ID })
-	var rows []model.RollProperty
-	if err := db.Raw(propertiesOfVoters, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the properties of %d voters: %w", len(voters), err)
-	}
-	return slicex.GroupBy(rows, func(p model.RollProperty) string { return p.VoterID }), nil
+	rows, err := store.All[model.RollProperty](db, fmt.Sprintf("the properties of %d voters", len(voters)),
+		propertiesOfVoters, ids)
+	return slicex.GroupBy(rows, func(p model.RollProperty) string { return p.VoterID }), err
 }

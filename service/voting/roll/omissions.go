@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -21,11 +22,10 @@ WHERE m.estate_id = p.estate_id AND o.property_id = p.id AND m.scope_id = ? AND 
 AND m.published_at >= p.retired_at AND (m.kind <> 'willingness' OR m.kind = ?)) ORDER BY p.sort_key, p.id`
 
 func findOmissions(tx *gorm.DB, m *model.Motion) (omitted []model.RollOmission, _ error) {
-	var homes []model.Property
-	err := tx.Raw(fmt.Sprintf(retiredHomes, scopeColumn[m.ScopeType]), m.EstateID, m.ScopeID, m.ScopeID, m.Kind).
-		Scan(&homes).Error
+	homes, err := store.All[model.Property](tx, "the retired homes of motion "+m.ID,
+		fmt.Sprintf(retiredHomes, scopeColumn[m.ScopeType]), m.EstateID, m.ScopeID, m.ScopeID, m.Kind)
 	if err != nil {
-		return nil, fmt.Errorf("read the retired homes of motion %s: %w", m.ID, err)
+		return nil, err
 	}
 	for i, p := range homes {
 		if m.IncludesUse(p.Use) {

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
@@ -116,10 +117,7 @@ CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_i
 
 // ListAccounts returns the accounts of the owners on a vote's roll (see IsOwner) for the given homes.
 func ListAccounts(db *gorm.DB, voteID string, homeIDs []string, now time.Time) (accounts []Account, _ error) {
-	if err := db.Raw(accountsOfHomes, homeIDs, now, homeIDs, voteID).Scan(&accounts).Error; err != nil {
-		return nil, fmt.Errorf("find the owners' accounts in motion %s: %w", voteID, err)
-	}
-	return accounts, nil
+	return store.All[Account](db, "the owners' accounts in motion "+voteID, accountsOfHomes, homeIDs, now, homeIDs, voteID)
 }
 
 var homesOfAccount = "SELECT COUNT(*) > 0 FROM " + registry.ResidentLinks("b.resident_id = ?") + ` t
@@ -127,8 +125,6 @@ CROSS JOIN roll_properties p ON p.motion_id = ? AND p.property_id = t.property_i
 
 // HasAccount reports whether a resident is an owner on a vote's roll (see IsOwner) for any home.
 func HasAccount(db *gorm.DB, voteID, residentID string, now time.Time) (has bool, _ error) {
-	if err := db.Raw(homesOfAccount, residentID, now, residentID, voteID).Scan(&has).Error; err != nil {
-		return false, fmt.Errorf("find a resident on the roll of motion %s: %w", voteID, err)
-	}
-	return has, nil
+	return store.Value[bool](db, "a resident on the roll of motion "+voteID, homesOfAccount, residentID, now, residentID,
+		voteID)
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
@@ -24,10 +25,8 @@ func (s *Service) FreezeLabels() endings.Consequence {
 		if err := s.DB.LockRows(r.Tx, "motions", "estate_id = ? AND stage = 'draft'", r.EstateID); err != nil {
 			return err
 		}
-		if err := r.Tx.Exec(freezeLabels, map[string]any{"estate": r.EstateID}).Error; err != nil {
-			return fmt.Errorf("freeze the labels of the rolls of estate %s: %w", r.EstateID, err)
-		}
-		return nil
+		return store.Exec(r.Tx, "freeze the labels of the rolls of estate "+r.EstateID, freezeLabels,
+			map[string]any{"estate": r.EstateID})
 	}
 	return endings.Consequence{Tables: "roll_labels", Apply: freeze, Revert: freeze}
 }

@@ -91,11 +91,9 @@ func BuildFromRegistry(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, err
 }
 
 func ownersByHome(tx *gorm.DB, m *model.Motion) (map[string][]model.Owner, error) {
-	var rows []model.Owner
-	if err := tx.Raw(fmt.Sprintf(rollOwners, scopeColumn[m.ScopeType]), m.ScopeID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the owners of motion %s: %w", m.ID, err)
-	}
-	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), nil
+	rows, err := store.All[model.Owner](tx, "the owners of motion "+m.ID,
+		fmt.Sprintf(rollOwners, scopeColumn[m.ScopeType]), m.ScopeID)
+	return slicex.GroupBy(rows, func(o model.Owner) string { return o.PropertyID }), err
 }
 
 // composeRoll groups the homes into voters. keysOf returns the keys of a home's owners; see vote.Part.
@@ -200,10 +198,7 @@ func (r *Roll) Insert(tx *gorm.DB) error {
 	if err := store.InsertAll(tx, r.omitted); err != nil {
 		return fmt.Errorf("freeze the roll's retired homes: %w", err)
 	}
-	if err := tx.Create(&r.basis).Error; err != nil {
-		return fmt.Errorf("freeze the roll's answers: %w", err)
-	}
-	return nil
+	return store.Create(tx, "freeze the roll's answers", &r.basis)
 }
 
 const (

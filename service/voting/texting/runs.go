@@ -161,11 +161,8 @@ func Reached(db *gorm.DB, motionID string) (map[string]bool, error) {
 }
 
 func queryVoters(db *gorm.DB, query string, args ...any) (map[string]bool, error) {
-	var ids []string
-	if err := db.Raw(query, args...).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("find the voters whom an SMS reached: %w", err)
-	}
-	return slicex.Set(ids), nil
+	ids, err := store.All[string](db, "the voters whom an SMS reached", query, args...)
+	return slicex.Set(ids), err
 }
 
 // Sent is an SMS that was handed to the provider for a voter.
@@ -182,8 +179,5 @@ AND r.kind <> 'entered'`
 // ListSent returns the SMS notices and reminders of a vote that were handed to the provider, with one entry per message
 // and voter. It includes messages that could not be delivered, but not those that the provider rejected outright.
 func ListSent(db *gorm.DB, motionID string) (sent []Sent, _ error) {
-	if err := db.Raw(sentToVoters, motionID, sms.Queued, sms.Skipped).Scan(&sent).Error; err != nil {
-		return nil, fmt.Errorf("list the SMS of motion %s: %w", motionID, err)
-	}
-	return sent, nil
+	return store.All[Sent](db, "the SMS of motion "+motionID, sentToVoters, motionID, sms.Queued, sms.Skipped)
 }

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/access"
 )
@@ -88,20 +89,14 @@ func WaitsFor(db *gorm.DB, m *model.Motion, voterID string) (waits bool, _ error
 		return false, nil
 	}
 	const query = "SELECT EXISTS (SELECT 1 " + waitingOfVoters + "w.motion_id = ? AND rv.id = ?)"
-	if err := db.Raw(query, m.ID, voterID).Scan(&waits).Error; err != nil {
-		return false, fmt.Errorf("find the waiting answers of voter %s: %w", voterID, err)
-	}
-	return waits, nil
+	return store.Value[bool](db, "the waiting answers of voter "+voterID, query, m.ID, voterID)
 }
 
 // ListEntriesOf returns the ids of the ballots and survey responses that were created when clerks accepted answers that
 // the resident gave while unverified.
 func ListEntriesOf(db *gorm.DB, residentID string) (ids []string, _ error) {
 	const query = "SELECT entry_id FROM waiting_answers WHERE resident_id = ? AND +entry_id <> ''"
-	if err := db.Raw(query, residentID).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("list a resident's accepted answers: %w", err)
-	}
-	return ids, nil
+	return store.All[string](db, "a resident's accepted answers", query, residentID)
 }
 
 // IsAuthor reports whether the ballot or survey response entryID was created from an answer that the resident gave
@@ -185,10 +180,8 @@ const waitingByEstate = "SELECT w.survey_id, e.id AS estate_id, COUNT(*) AS wait
 func CountByEstate(db *gorm.DB, surveyIDs []string, now time.Time) (counts []EstateCount, _ error) {
 	values := Parameters(now)
 	values["ids"] = surveyIDs
-	if err := db.Raw(waitingByEstate, values).Scan(&counts).Error; err != nil {
-		return nil, fmt.Errorf("count the waiting answers of %d surveys: %w", len(surveyIDs), err)
-	}
-	return counts, nil
+	return store.All[EstateCount](db, fmt.Sprintf("the count of the waiting answers of %d surveys", len(surveyIDs)),
+		waitingByEstate, values)
 }
 
 // Describe returns the counts as Chinese sentences for a printed report, or "" if there are no answers.

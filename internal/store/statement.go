@@ -1,0 +1,62 @@
+package store
+
+import (
+	"fmt"
+	"slices"
+
+	"gorm.io/gorm"
+)
+
+// Value returns the result of a query for one value, such as a count. It returns the zero value if there is no row.
+// The second argument names the result in error messages, here and in the functions below.
+func Value[T any](db *gorm.DB, of, query string, args ...any) (T, error) {
+	var value, zero T
+	if err := db.Raw(query, args...).Scan(&value).Error; err != nil {
+		return zero, fmt.Errorf("read %s: %w", of, err)
+	}
+	return value, nil
+}
+
+// All returns the rows of a query, or nil if there are none. T is a struct, or the type of the only column.
+func All[T any](db *gorm.DB, of, query string, args ...any) ([]T, error) {
+	return Value[[]T](db, of, query, args...)
+}
+
+// AllByIDs is All for a query whose only argument is a list of ids of any length. It runs the query for IDsAtOnce ids
+// at a time, so the query's order holds only within each run.
+func AllByIDs[T any](db *gorm.DB, of, query string, ids []string) ([]T, error) {
+	var all []T
+	for some := range slices.Chunk(ids, IDsAtOnce) {
+		rows, err := All[T](db, of, query, some)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, nil
+}
+
+// First returns the first row of a query, or nil if there is none. Use One if a missing row is an error.
+func First[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
+	rows, err := All[T](db, of, query, args...)
+	if len(rows) == 0 {
+		return nil, err
+	}
+	return &rows[0], nil
+}
+
+// Exec runs a statement. The second argument says in error messages what it does.
+func Exec(tx *gorm.DB, action, statement string, args ...any) error {
+	if err := tx.Exec(statement, args...).Error; err != nil {
+		return fmt.Errorf("%s: %w", action, err)
+	}
+	return nil
+}
+
+// Create inserts an entity, or a slice of them. The second argument says in error messages what it does.
+func Create(tx *gorm.DB, action string, entity any) error {
+	if err := tx.Create(entity).Error; err != nil {
+		return fmt.Errorf("%s: %w", action, err)
+	}
+	return nil
+}
