@@ -118,6 +118,19 @@ func AnswerAll[T any](rows []T, err error) (*Body[List[T]], error) {
 	return AnswerPage(rows, int64(len(rows)), err)
 }
 
+// ConvertPage is AnswerPage for results that the function shape converts. It converts nothing if err is not nil.
+func ConvertPage[Row, T any](rows []Row, total int64, err error, shape func(Row) T) (*Body[List[T]], error) {
+	if err != nil {
+		return nil, err
+	}
+	return Answer(ListOf(rows, total, shape)), nil
+}
+
+// ConvertAll is ConvertPage for an unpaginated list: the total is the number of rows.
+func ConvertAll[Row, T any](rows []Row, err error, shape func(Row) T) (*Body[List[T]], error) {
+	return ConvertPage(rows, int64(len(rows)), err, shape)
+}
+
 // Body wraps a handler's response body, as huma requires.
 type Body[T any] struct{ Body T }
 

@@ -61,10 +61,7 @@ func (h *handlers) bindOtherHomes(ctx context.Context, in *struct {
 	}
 }) (*api.Body[api.List[TieBody]], error) {
 	bound, err := h.Bindings.BindOtherHomes(ctx, api.Caller(ctx), in.Body.PropertyIDs)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(bound, newBindingBody)), nil
+	return api.ConvertAll(bound, err, newBindingBody)
 }
 
 func (h *handlers) isMine(ctx context.Context, caller model.Caller, param api.Params) error {

@@ -57,10 +57,7 @@ func (h *handlers) listCategories(ctx context.Context, in *struct {
 	EstateID string `query:"estate_id" maxLength:"64" doc:"the id of the estate whose street handles the case; if omitted, the street of the caller's homes is used"`
 }) (*api.Body[api.List[casebody.CategoryBody]], error) {
 	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), in.EstateID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, casebody.Category)), nil
+	return api.ConvertAll(rows, err, casebody.Category)
 }
 
 type suggestedCategory struct {

@@ -82,12 +82,9 @@ func (h *handlers) listUnits(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[api.List[unitBody]], error) {
 	units, total, err := h.Registry.Units(ctx, in.ID, registry.Page{Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(units, total, func(u registry.Unit) unitBody {
+	return api.ConvertPage(units, total, err, func(u registry.Unit) unitBody {
 		return unitBody{ID: u.ID, BuildingID: u.BuildingID, Building: u.Building, Unit: u.Unit, Homes: u.Homes}
-	})), nil
+	})
 }
 
 func newDoorBody(p registry.Property) doorBody {

@@ -78,13 +78,9 @@ func (h *handlers) createGrant(ctx context.Context, in *struct {
 
 func (h *handlers) listGrants(ctx context.Context, _ *struct{}) (*api.Body[api.List[grantBody]], error) {
 	grants, err := h.Voting.Authority.GrantsOf(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(grants, func(g authority.GrantDetails) grantBody {
-			return h.shownGrant(api.Caller(ctx), g)
-		})),
-		nil
+	return api.ConvertAll(grants, err, func(g authority.GrantDetails) grantBody {
+		return h.shownGrant(api.Caller(ctx), g)
+	})
 }
 
 func (h *handlers) revokeGrant(ctx context.Context, in *struct {

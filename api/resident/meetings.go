@@ -25,11 +25,8 @@ func (h *handlers) listMeetings(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[noticebody.MeetingBody]], error) {
 	rows, total, err := h.Notices.MeetingsForResident(ctx, api.Caller(ctx),
 		notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total,
-		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(m.Masked(), h.Notices.Now()) })), nil
+	return api.ConvertPage(rows, total, err,
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(m.Masked(), h.Notices.Now()) })
 }
 
 type shownMeeting struct {

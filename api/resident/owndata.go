@@ -21,10 +21,7 @@ func (h *handlers) ownData(a *api.API) {
 
 func (h *handlers) copyOfMine(ctx context.Context, _ *struct{}) (*api.Body[privacy.Copy], error) {
 	c, err := h.Privacy.CopyOf(ctx, api.Caller(ctx).ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(c), nil
+	return api.Answer(c), err
 }
 
 type askedBody struct {

@@ -77,10 +77,7 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, ballot.PendingFilter{}, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(papers, total, votebody.WaitingPaperOf)), nil
+	return api.ConvertPage(papers, total, err, votebody.WaitingPaperOf)
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {

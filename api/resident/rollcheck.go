@@ -50,10 +50,7 @@ type reportBody struct {
 
 func (h *handlers) listChecks(ctx context.Context, _ *struct{}) (*api.Body[api.List[checkBody]], error) {
 	rows, err := h.Voting.Roll.ChecksOf(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(e roll.Entry) checkBody {
+	return api.ConvertAll(rows, err, func(e roll.Entry) checkBody {
 		body := checkBody{
 			MotionID: e.MotionID, Title: e.Title, Until: e.Until, PropertyID: e.Home.PropertyID, Label: e.Home.Label,
 			Use: e.Home.Use, Area: e.Home.Area, AreaSource: e.Home.AreaSource,
@@ -63,7 +60,7 @@ func (h *handlers) listChecks(ctx context.Context, _ *struct{}) (*api.Body[api.L
 		body.With = newPropertyBodies(e.With)
 		body.Reports = slicex.Map(e.Reports, func(r model.RollReport) reportBody { return reportOf(&r) })
 		return body
-	})), nil
+	})
 }
 
 func reportOf(r *model.RollReport) reportBody {

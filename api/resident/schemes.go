@@ -31,10 +31,7 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	ID string `path:"id"`
 }) (*api.Body[api.List[schemebody.SchemeListBody]], error) {
 	rows, total, err := h.Schemes.ListPublished(ctx, in.ID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, schemebody.SchemeListed)), nil
+	return api.ConvertPage(rows, total, err, schemebody.SchemeListed)
 }
 
 // SchemePath is the path parameter that identifies a renewal scheme (改造方案).

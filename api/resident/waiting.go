@@ -59,8 +59,5 @@ func (h *handlers) putWaitingAnswer(ctx context.Context, in *struct {
 	}
 }) (*api.Body[waiting.OwnAnswer], error) {
 	own, err := h.Waiting.Answer(ctx, api.Caller(ctx), in.ID, in.Body.Subject, in.Body.Content)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(own), nil
+	return api.Answer(own), err
 }

@@ -32,15 +32,12 @@ func (d SessionHandlers) LogOut(ctx context.Context, _ *struct{}) (*api.Nothing,
 func (d SessionHandlers) List(ctx context.Context, _ *struct{}) (*api.Body[api.List[SessionBody]], error) {
 	caller := api.Caller(ctx)
 	sessions, err := d.Identity.Sessions(ctx, caller)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(sessions, func(s model.Session) SessionBody {
+	return api.ConvertAll(sessions, err, func(s model.Session) SessionBody {
 		return SessionBody{
 			ID: s.ID, Device: s.Device, DeviceName: identity.NameDevice(s.Device), Current: s.ID == caller.SessionID,
 			CreatedAt: s.CreatedAt, SeenAt: s.SeenAt, ExpiresAt: s.ExpiresAt,
 		}
-	})), nil
+	})
 }
 
 // Revoke ends one of the caller's sessions.

@@ -75,10 +75,7 @@ func (h *handlers) createAccount(ctx context.Context, in *struct {
 		Username: in.Body.Username, Password: in.Body.Password, Role: in.Body.Role, AreaCode: in.Body.Area,
 		Department: in.Body.Dept, Name: in.Body.Name,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(account), nil
+	return api.Answer(account), err
 }
 
 func (h *handlers) listAccounts(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[identity.Account]],
@@ -144,10 +141,7 @@ func (h *handlers) answerWithAccount(ctx context.Context, id string, err error) 
 		return nil, err
 	}
 	account, err := h.Identity.AccountWithin(ctx, api.Caller(ctx), id)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(account), nil
+	return api.Answer(account), err
 }
 
 func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]areaBody], error) {

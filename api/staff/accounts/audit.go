@@ -67,17 +67,14 @@ func (h *handlers) listAudit(ctx context.Context, in *struct {
 	f := in.toFilter()
 	f.Offset, f.Limit = in.Offset(), in.PageSize
 	lines, total, err := h.AuditTrail.List(ctx, api.Caller(ctx), f)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(lines, total, func(l reporting.AuditLine) lineBody {
+	return api.ConvertPage(lines, total, err, func(l reporting.AuditLine) lineBody {
 		return lineBody{
 			ID: l.ID, Number: l.Number, At: l.At, ActorKind: l.ActorKind, ActorID: l.ActorID,
 			Staff: api.StaffName{ID: l.ActorID}, Action: l.Action, ObjectType: l.ObjectType, ObjectID: l.ObjectID,
 			ObjectKind: audit.ObjectWords(l.ObjectType), ObjectName: l.ObjectName, Area: l.AreaCode,
 			Outcome: l.Outcome, Code: l.Code, Reason: l.Reason, RequestID: l.RequestID, Sound: l.Sound,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) exportAudit(ctx context.Context, in *AuditQuery) (*api.File, error) {
@@ -93,8 +90,5 @@ func (h *handlers) listAuditActors(ctx context.Context, _ *struct{}) (*api.Body[
 
 func (h *handlers) verifyAudit(ctx context.Context, _ *struct{}) (*api.Body[audit.Integrity], error) {
 	report, err := h.Audit.Verify(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(report), nil
+	return api.Answer(report), err
 }

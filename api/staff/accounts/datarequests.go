@@ -58,10 +58,7 @@ func (h *handlers) listRequests(ctx context.Context, in *struct {
 }) (*api.Body[api.List[requestBody]], error) {
 	rows, total, err := h.Privacy.Requests(ctx, api.Caller(ctx), in.Status, in.Offset(),
 		in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, newRequestBody)), nil
+	return api.ConvertPage(rows, total, err, newRequestBody)
 }
 
 func (h *handlers) answerRequest(ctx context.Context, in *struct {

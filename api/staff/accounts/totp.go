@@ -27,10 +27,7 @@ func (h *handlers) offerTOTP(ctx context.Context, in *struct {
 	}
 }) (*api.Body[identity.Enrolment], error) {
 	e, err := h.Identity.OfferTOTP(ctx, api.Caller(ctx), in.Body.Password)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(e), nil
+	return api.Answer(e), err
 }
 
 type recoveryBody struct {

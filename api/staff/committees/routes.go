@@ -173,10 +173,7 @@ func (h *handlers) showFile(ctx context.Context, e *model.Estate, in *struct {
 
 func (h *handlers) showRules(ctx context.Context, _ *struct{}) (*api.Body[committee.Rules], error) {
 	rules, err := h.Committees.RulesOf(ctx, api.Caller(ctx).AreaCode)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(rules), nil
+	return api.Answer(rules), err
 }
 
 func (h *handlers) setRules(ctx context.Context, in *struct{ Body committee.Rules }) (*api.Nothing, error) {

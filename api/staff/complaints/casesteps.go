@@ -117,15 +117,12 @@ func (h *handlers) assignAll(ctx context.Context, in *struct {
 }) (*api.Body[api.List[bulkBody]], error) {
 	rows, err := h.Complaints.AssignAll(ctx, api.Caller(ctx), in.Body.IDs,
 		complaints.StepRequest{Step: complaint.Assign, Words: in.Body.Text, Department: in.Body.Department})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(r complaints.AssignmentResult) bulkBody {
+	return api.ConvertAll(rows, err, func(r complaints.AssignmentResult) bulkBody {
 		if r.Refused != nil {
 			return bulkBody{ID: r.ID, Code: r.Refused.Code, Detail: r.Refused.Detail}
 		}
 		return bulkBody{ID: r.ID, Status: r.Case.Status, Number: r.Case.Number, WithoutAccount: r.WithoutAccount}
-	})), nil
+	})
 }
 
 func (h *handlers) superviseCase(ctx context.Context, in *struct {

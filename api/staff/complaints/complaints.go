@@ -249,16 +249,13 @@ func (h *handlers) listAlerts(ctx context.Context, in *struct {
 	Kind model.AlertKind `query:"kind" enum:"@alert"`
 }) (*api.Body[api.List[alertBody]], error) {
 	rows, total, err := h.Complaints.Alerts(ctx, api.Caller(ctx), in.Kind, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(r complaints.AlertedCase) alertBody {
+	return api.ConvertPage(rows, total, err, func(r complaints.AlertedCase) alertBody {
 		return alertBody{
 			ComplaintID: r.ComplaintID, Number: r.Number, Kind: r.Kind, Department: r.DepartmentName,
 			Status: r.Status,
 			DueAt:  api.Time(r.DueAt).Format(time.RFC3339), At: api.Time(r.At).Format(time.RFC3339),
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {

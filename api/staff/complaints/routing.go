@@ -73,10 +73,7 @@ func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 func (h *handlers) listCategories(ctx context.Context,
 	_ *struct{}) (*api.Body[api.List[casebody.CategoryBody]], error) {
 	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), "")
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, casebody.Category)), nil
+	return api.ConvertAll(rows, err, casebody.Category)
 }
 
 type departmentBody struct {
@@ -93,13 +90,10 @@ type departmentBody struct {
 
 func (h *handlers) listDepartments(ctx context.Context, _ *struct{}) (*api.Body[api.List[departmentBody]], error) {
 	rows, err := h.Complaints.Contacts(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(d complaints.KnownDepartment) departmentBody {
+	return api.ConvertAll(rows, err, func(d complaints.KnownDepartment) departmentBody {
 		return departmentBody{Code: d.Code, Name: d.Name, Clause: d.Clause, Row: d.DutyRow, From: d.ValidFrom,
 			Contact: d.Contact, Phone: d.Phone, HasAccount: d.HasAccount}
-	})), nil
+	})
 }
 
 func (h *handlers) setDepartment(ctx context.Context, in *struct {
@@ -150,12 +144,9 @@ type emergencyNumberBody struct {
 
 func (h *handlers) listNumbers(ctx context.Context, _ *struct{}) (*api.Body[api.List[emergencyNumberBody]], error) {
 	rows, err := h.Complaints.Numbers(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(n model.EmergencyNumber) emergencyNumberBody {
+	return api.ConvertAll(rows, err, func(n model.EmergencyNumber) emergencyNumberBody {
 		return emergencyNumberBody{n.Danger, n.Label, n.Number}
-	})), nil
+	})
 }
 
 func (h *handlers) setNumber(ctx context.Context, in *struct {
@@ -268,10 +259,7 @@ type mediationBody struct {
 
 func (h *handlers) listMediations(ctx context.Context, in *CasePath) (*api.Body[api.List[mediationBody]], error) {
 	rows, err := h.Complaints.ListMediations(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, newMediationBody)), nil
+	return api.ConvertAll(rows, err, newMediationBody)
 }
 
 func newMediationBody(m complaints.MediationSession) mediationBody {

@@ -45,10 +45,7 @@ func (h *handlers) list(ctx context.Context, in *struct {
 }) (*api.Body[api.List[staff.EndingBody]], error) {
 	views, total, err := h.Endings.List(ctx, api.Caller(ctx),
 		endings.Filter{PageIDs: in.Of, Open: in.Open, Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(views, total, staff.NewEndingBody)), nil
+	return api.ConvertPage(views, total, err, staff.NewEndingBody)
 }
 
 func (h *handlers) confirm(ctx context.Context, in *struct {

@@ -126,10 +126,7 @@ func (h *handlers) listCollections(ctx context.Context, in *struct {
 }) (*api.Body[api.List[fundbody.CollectionBody]], error) {
 	views, total, err := h.Collections.ListCollections(ctx, api.Caller(ctx), in.EstateID, in.Status,
 		in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(views, total, fundbody.NewCollectionBody)), nil
+	return api.ConvertPage(views, total, err, fundbody.NewCollectionBody)
 }
 
 type collectionDetail struct {

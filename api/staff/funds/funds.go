@@ -193,12 +193,9 @@ func (h *handlers) listBalances(ctx context.Context, in *struct {
 		return nil, err
 	}
 	rows, total, err := h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(b funds.HomeBalance) homeBalanceBody {
+	return api.ConvertPage(rows, total, err, func(b funds.HomeBalance) homeBalanceBody {
 		return homeBalanceBody(b)
-	})), nil
+	})
 }
 
 func (h *handlers) showBalance(ctx context.Context, in *IDPath) (*api.Body[balanceBody], error) {

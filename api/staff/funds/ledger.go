@@ -337,13 +337,10 @@ func (h *handlers) ledgerTotals(ctx context.Context, in *struct {
 		return nil, err
 	}
 	rows, err := h.Funds.Totals(ctx, in.toFilter(ctx), in.By)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(t funds.Total) totalBody {
+	return api.ConvertAll(rows, err, func(t funds.Total) totalBody {
 		return totalBody{Key: t.Key, In: t.In, Refunded: t.Refunded, Out: t.Out,
 			Balance: t.Balance()}
-	})), nil
+	})
 }
 
 type purposeRequest struct {

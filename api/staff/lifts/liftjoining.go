@@ -35,12 +35,9 @@ func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
 }) (*api.Body[api.List[buyInBody]], error) {
 	moves, err := h.Lifts.QuoteBuyIn(ctx, plan, lifts.Newcomers{PropertyIDs: in.PropertyIDs,
 		Price: quantity.Fen(in.Price)})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(moves, func(j lifts.JoiningEffect) buyInBody {
+	return api.ConvertAll(moves, err, func(j lifts.JoiningEffect) buyInBody {
 		return buyInBody{PropertyID: j.Share.PropertyID, Label: j.Share.Label, Pays: j.Pays, Back: j.Back}
-	})), nil
+	})
 }
 
 type joinLiftRequest struct {

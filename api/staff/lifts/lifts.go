@@ -129,17 +129,14 @@ func (h *handlers) listLifts(ctx context.Context, in *struct {
 	UnitID string `query:"unit_id" maxLength:"64"`
 }) (*api.Body[api.List[liftListBody]], error) {
 	rows, total, err := h.Lifts.PlansIn(ctx, api.Caller(ctx), in.UnitID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(l lifts.ListedPlan) liftListBody {
+	return api.ConvertPage(rows, total, err, func(l lifts.ListedPlan) liftListBody {
 		return liftListBody{
 			ID: l.Plan.ID, UnitID: l.Plan.UnitID, Unit: l.Plan.UnitLabel, Title: l.As.Title, Version: l.Plan.Version,
 			Status: l.Plan.Stage,
 			Cost:   l.As.Terms.Bill.Cost, Subsidy: l.As.Subsidy, ToShare: l.As.ToShare,
 			MotionID: l.As.MotionID, UpdatedAt: l.Plan.UpdatedAt,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struct {
@@ -289,15 +286,12 @@ type campaignListBody struct {
 func (h *handlers) listCampaigns(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[campaignListBody]], error) {
 	rows, total, err := h.Lifts.Campaigns(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(c lifts.Campaign) campaignListBody {
+	return api.ConvertPage(rows, total, err, func(c lifts.Campaign) campaignListBody {
 		return campaignListBody{
 			ID: c.ID, UnitID: c.UnitID, Unit: c.UnitLabel, StartedAt: c.StartedAt, Homes: c.Homes, Answers: c.Answers,
 			Want: c.Want, Plans: c.Plans,
 		}
-	})), nil
+	})
 }
 
 type officeIntentsBody struct {

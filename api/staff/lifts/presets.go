@@ -51,10 +51,7 @@ func newPresetBody(p model.LiftPreset) presetBody {
 
 func (h *handlers) listPresets(ctx context.Context, _ *struct{}) (*api.Body[api.List[presetBody]], error) {
 	rows, err := h.Lifts.Presets(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, newPresetBody)), nil
+	return api.ConvertAll(rows, err, newPresetBody)
 }
 
 func (h *handlers) addPreset(ctx context.Context, in *struct{ Body presetRequest }) (*api.Body[presetBody], error) {

@@ -89,11 +89,8 @@ func (h *handlers) callMeeting(ctx context.Context, in *struct {
 func (h *handlers) listMeetings(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[noticebody.MeetingBody]], error) {
 	rows, total, err := h.Notices.Meetings(ctx, api.Caller(ctx), notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total,
-		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })), nil
+	return api.ConvertPage(rows, total, err,
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })
 }
 
 func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting,
@@ -123,15 +120,12 @@ func (h *handlers) listAttendance(ctx context.Context, in *struct {
 	api.Page
 }) (*api.Body[api.List[attendeeBody]], error) {
 	rows, total, err := h.Notices.AttendanceOf(ctx, in.ID, notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(a notices.AttendeeView) attendeeBody {
+	return api.ConvertPage(rows, total, err, func(a notices.AttendeeView) attendeeBody {
 		return attendeeBody{
 			Name: a.Who, PropertyID: a.PropertyID, Label: a.Label, Channel: map[bool]string{true: "phone",
 				false: "paper"}[a.NotedBy == ""], At: a.At, ID: a.ID,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, in *struct {

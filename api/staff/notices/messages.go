@@ -41,10 +41,7 @@ func (h *handlers) pushProgress(ctx context.Context, in *struct {
 	ID   string `query:"about_id" maxLength:"64"`
 }) (*api.Body[messages.Progress], error) {
 	p, err := h.Messages.ProgressFor(ctx, api.Caller(ctx), model.About{Type: in.Type, ID: in.ID})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(p), nil
+	return api.Answer(p), err
 }
 
 type thingBody struct {
@@ -73,17 +70,14 @@ func (h *handlers) deadLetters(ctx context.Context, in *struct{ api.Page }) (*ap
 	}
 	ids := slicex.Map(rows, func(row model.InboxMessage) string { return row.ResidentID })
 	residents, err := h.Bindings.FindRecipients(ctx, api.Caller(ctx), ids)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(t model.InboxMessage) deadBody {
+	return api.ConvertPage(rows, total, err, func(t model.InboxMessage) deadBody {
 		body := deadBody{ID: t.ID, Kind: t.Kind, About: thingBody{Type: t.AboutType, ID: t.AboutID}, State: t.PushState,
 			Code: t.PushCode, Reason: wechat.Explain(t.PushCode), Tries: t.PushTries, At: t.At, Staff: api.StaffOf(t.StaffID)}
 		if t.StaffID == "" {
 			body.Resident = residents[t.ResidentID]
 		}
 		return body
-	})), nil
+	})
 }
 
 func (h *handlers) resendMessage(ctx context.Context, in *struct {

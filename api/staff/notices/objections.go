@@ -45,24 +45,18 @@ type openObjectionBody struct {
 func (h *handlers) openObjections(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[openObjectionBody]], error) {
 	rows, total, err := h.Notices.OpenObjections(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(o notices.OpenObjection) openObjectionBody {
+	return api.ConvertPage(rows, total, err, func(o notices.OpenObjection) openObjectionBody {
 		return openObjectionBody{
 			ID: o.ID, NoticeID: o.NoticeID, Title: o.Title, Label: o.Label, Status: o.Status, DueOn: o.DueOn,
 			Provisional: o.DueProvisional, Overdue: o.Overdue, At: o.At,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) listObjections(ctx context.Context,
 	in *NoticePath) (*api.Body[api.List[noticebody.ObjectionBody]], error) {
 	rows, err := h.Notices.ObjectionsTo(ctx, in.ID, "")
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, noticebody.Objection)), nil
+	return api.ConvertAll(rows, err, noticebody.Objection)
 }
 
 func (h *handlers) enterObjection(ctx context.Context, in *struct {

@@ -51,16 +51,13 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 }) (*api.Body[api.List[checkBody]], error) {
 	rows, total, err := h.Safety.Checks(ctx, api.Caller(ctx), safety.CheckFilter{State: in.State,
 		Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(c safety.DecryptedCheck) checkBody {
+	return api.ConvertPage(rows, total, err, func(c safety.DecryptedCheck) checkBody {
 		return checkBody{
 			ID: c.ID, Kind: c.Kind, About: noticebody.AboutBody{Type: c.AboutType, ID: c.AboutID}, Text: c.Said,
 			State: c.State,
 			Cause: c.Cause, Label: c.Label, At: c.MadeAt, DecidedAt: c.DecidedAt, Reason: c.Reason,
 		}
-	})), nil
+	})
 }
 
 // CheckPath is the path parameter that identifies a content moderation check (内容审核).

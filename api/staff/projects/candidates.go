@@ -101,10 +101,7 @@ func (h *handlers) listCandidates(ctx context.Context, in *struct {
 	Verdict project.Verdict `query:"verdict" enum:"@eligibility"`
 }) (*api.Body[api.List[candidateBody]], error) {
 	rows, total, err := h.Reporting.Candidates(ctx, api.Caller(ctx), in.Verdict, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, newCandidateBody)), nil
+	return api.ConvertPage(rows, total, err, newCandidateBody)
 }
 
 func (h *handlers) showEligibility(ctx context.Context, in *struct {

@@ -97,10 +97,7 @@ func (h *handlers) listWorksReports(ctx context.Context, in *struct {
 	ProjectPath
 }) (*api.Body[api.List[projectbody.ReportBody]], error) {
 	rows, total, err := h.Projects.Reports(ctx, in.ID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, worksReport)), nil
+	return api.ConvertPage(rows, total, err, worksReport)
 }
 
 func (h *handlers) worksReportPicture(ctx context.Context, in *struct {
@@ -156,10 +153,7 @@ func (h *handlers) listProblems(ctx context.Context, in *struct {
 	ProjectPath
 }) (*api.Body[api.List[problemBody]], error) {
 	rows, total, err := h.Projects.Problems(ctx, in.ID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, problemOf)), nil
+	return api.ConvertPage(rows, total, err, problemOf)
 }
 
 func (h *handlers) closeProblem(ctx context.Context, p *model.Project, in *struct {
@@ -210,10 +204,7 @@ func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in 
 func (h *handlers) listProjectPapers(ctx context.Context,
 	in *ProjectPath) (*api.Body[api.List[projectPaperBody]], error) {
 	rows, err := h.Projects.Papers(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, projectPaper)), nil
+	return api.ConvertAll(rows, err, projectPaper)
 }
 
 func (h *handlers) projectPaperPage(ctx context.Context, in *struct {
@@ -253,8 +244,5 @@ func (h *handlers) cancelDay(ctx context.Context, p *model.Project, in *struct {
 func (h *handlers) listWorksDays(ctx context.Context,
 	in *ProjectPath) (*api.Body[api.List[projectbody.DayBody]], error) {
 	rows, err := h.Projects.Days(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, projectbody.WorksDay)), nil
+	return api.ConvertAll(rows, err, projectbody.WorksDay)
 }

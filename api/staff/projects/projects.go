@@ -473,15 +473,12 @@ func (h *handlers) listProjects(ctx context.Context, in *struct {
 		return api.Answer(api.ListOf(rows, total, projectOf)), nil
 	}
 	stages, err := h.Projects.FindStages(ctx, rows)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(v projects.View) projectBody {
+	return api.ConvertPage(rows, total, err, func(v projects.View) projectBody {
 		b := projectOf(v)
 		b.Stage = stages[v.ID]
 		b.Delays = v.ListDelays(quantity.DateOf(h.Projects.Now()))
 		return b
-	})), nil
+	})
 }
 
 func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[projectBody], error) {

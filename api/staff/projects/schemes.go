@@ -101,10 +101,7 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	EstateID string `query:"estate_id" maxLength:"64"`
 }) (*api.Body[api.List[schemebody.SchemeListBody]], error) {
 	rows, total, err := h.Schemes.ListOfEstate(ctx, api.Caller(ctx), in.EstateID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, schemebody.SchemeListed)), nil
+	return api.ConvertPage(rows, total, err, schemebody.SchemeListed)
 }
 
 func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
@@ -166,10 +163,7 @@ func (h *handlers) withdrawScheme(ctx context.Context, in *struct {
 func (h *handlers) schemeVersions(ctx context.Context,
 	in *SchemePath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
 	rows, err := h.Schemes.Versions(ctx, in.ID, false)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, schemebody.SchemeVersion)), nil
+	return api.ConvertAll(rows, err, schemebody.SchemeVersion)
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {

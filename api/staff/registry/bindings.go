@@ -84,10 +84,7 @@ func (h *handlers) listBindings(ctx context.Context, in *struct {
 	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.Filter{
 		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(cases, total, caseOf)), nil
+	return api.ConvertPage(cases, total, err, caseOf)
 }
 
 func (h *handlers) rejectBinding(ctx context.Context, in *staff.ReasonBody) (*api.Body[TieBody], error) {

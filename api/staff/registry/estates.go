@@ -106,16 +106,13 @@ type estatesQuery struct {
 func (h *handlers) listEstates(ctx context.Context, in *estatesQuery) (*api.Body[api.List[estateBody]], error) {
 	estates, total, err := h.Registry.FindEstates(ctx, api.Caller(ctx),
 		registry.EstateFilter{ID: in.ID, Name: in.Q, Retired: in.Retired}, toPage(in.Page))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(estates, total, func(e registry.Estate) estateBody {
+	return api.ConvertPage(estates, total, err, func(e registry.Estate) estateBody {
 		return estateBody{
 			ID: e.ID, Name: e.Name, AreaCode: e.AreaCode, Community: e.Community, BuiltYear: e.BuiltYear,
 			AcceptedOn: e.AcceptedOn,
 			Properties: e.Homes, Incomplete: e.Incomplete, Area: e.Area, CreatedAt: e.CreatedAt, RetiredAt: e.RetiredAt,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) listBuildings(ctx context.Context, in *estatePath) (*api.Body[api.List[registry.Building]], error) {

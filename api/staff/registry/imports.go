@@ -196,10 +196,7 @@ func (h *handlers) applyRoster(ctx context.Context, in *struct {
 		return nil, withReport(err, report)
 	}
 	body, err := h.newImportedBody(ctx, report)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(body), nil
+	return api.Answer(body), err
 }
 
 func (h *handlers) revertRoster(ctx context.Context, in *struct {
@@ -236,16 +233,13 @@ func (h *handlers) writeRosterTemplate(context.Context, *struct{}) (*api.File, e
 
 func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[importBody]], error) {
 	imports, total, err := h.Imports.ImportsOf(ctx, api.Caller(ctx), toPage(in.Page))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(imports, total, func(i importing.Import) importBody {
+	return api.ConvertPage(imports, total, err, func(i importing.Import) importBody {
 		names := slicex.Map(i.Estates, func(e importing.EstateFigures) string { return e.Name })
 		return importBody{
 			ID: i.ID, Staff: api.StaffName{ID: i.StaffID}, At: i.At, Rows: i.Rows, Valid: i.Valid,
 			Incomplete: i.Incomplete, Errors: len(i.Errors), Changes: i.Changes, RevertedAt: i.RevertedAt, Estates: names,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) showImport(ctx context.Context, imported importing.Import, _ *struct {

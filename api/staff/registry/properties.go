@@ -134,13 +134,10 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 		return nil, err
 	}
 	occupants, err := h.Bindings.ListOccupants(ctx, ids)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(homes, total, func(l registry.ListedHome) HomeBody {
+	return api.ConvertPage(homes, total, err, func(l registry.ListedHome) HomeBody {
 		return HomeBody{HomeFacts: homeOf(l.Property), Owners: l.Owners, Bindings: occupants[l.ID],
 			WrongNumber: l.WrongNumber, Note: remarks[l.ID], Hints: hints[l.ID]}
-	})), nil
+	})
 }
 
 func (h *handlers) showHome(ctx context.Context, in *HomePath) (*api.Body[sheetBody], error) {
@@ -200,17 +197,14 @@ func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
 	api.Page
 }) (*api.Body[api.List[changeBody]], error) {
 	changes, total, err := h.Registry.HistoryOf(ctx, in.ID, toPage(in.Page))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(changes, total, func(c registry.Change) changeBody {
+	return api.ConvertPage(changes, total, err, func(c registry.Change) changeBody {
 		return changeBody{
 			ID: c.ID, Version: c.Version, At: c.At, Staff: api.StaffName{ID: c.StaffID},
 			ImportID: c.ImportID,
 			Reason:   c.Reason,
 			Fields:   c.Fields, Before: c.Before, After: c.After,
 		}
-	})), nil
+	})
 }
 
 func (h *handlers) revealPerson(ctx context.Context,

@@ -113,10 +113,7 @@ func (h *handlers) listRepresentations(ctx context.Context, in *struct {
 	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.Filter{
 		Status: in.Status, Offset: in.Offset(), Limit: in.PageSize,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, representationOf)), nil
+	return api.ConvertPage(rows, total, err, representationOf)
 }
 
 func (h *handlers) approveRepresentation(ctx context.Context, in *struct {
@@ -171,10 +168,7 @@ func (h *handlers) barAgent(ctx context.Context, in *struct {
 
 func (h *handlers) listBarred(ctx context.Context, _ *struct{}) (*api.Body[api.List[barredBody]], error) {
 	rows, err := h.Voting.Authority.ListBarredAgents(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, newBarredBody)), nil
+	return api.ConvertAll(rows, err, newBarredBody)
 }
 
 func (h *handlers) unbarAgent(ctx context.Context, in *struct {

@@ -60,10 +60,7 @@ func (h *handlers) registerAssessments(a *api.API) {
 
 func (h *handlers) showAssessmentNotice(ctx context.Context, _ *struct{}) (*api.Body[assessment.Notice], error) {
 	notice, err := h.Assessment.ReadNotice(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(notice), nil
+	return api.Answer(notice), err
 }
 
 func (h *handlers) dismissAssessmentNotice(ctx context.Context, _ *struct{}) (*api.Nothing, error) {
@@ -289,10 +286,7 @@ func enteredItemOf(i model.AssessmentItem) enteredItem {
 func (h *handlers) listItems(ctx context.Context, period assess.Period,
 	_ *PeriodPath) (*api.Body[api.List[enteredItem]], error) {
 	rows, err := h.Assessment.Items(ctx, api.Caller(ctx), period)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, enteredItemOf)), nil
+	return api.ConvertAll(rows, err, enteredItemOf)
 }
 
 func (h *handlers) addItem(ctx context.Context, period assess.Period, in *struct {

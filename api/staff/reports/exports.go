@@ -82,10 +82,7 @@ func (h *handlers) askExport(ctx context.Context, in *struct {
 
 func (h *handlers) listExports(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[exportBody]], error) {
 	rows, total, err := h.Jobs.ListOwn(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, newExportBody)), nil
+	return api.ConvertPage(rows, total, err, newExportBody)
 }
 
 func (h *handlers) showExport(ctx context.Context, job *model.Job, _ *IDPath) (*api.Body[exportBody], error) {

@@ -16,8 +16,5 @@ func (h *handlers) registerFirstDay(a *api.API) {
 
 func (h *handlers) showFirstDay(ctx context.Context, _ *struct{}) (*api.Body[reporting.FirstDay], error) {
 	day, err := h.Reporting.ReadFirstDay(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(day), nil
+	return api.Answer(day), err
 }

@@ -279,12 +279,9 @@ func (h *handlers) listDays(ctx context.Context, in *struct {
 		return nil, err
 	}
 	days, err := h.Reporting.Days(ctx, area.Code, from, until)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(days, func(k reporting.DayFigures) dayBody {
+	return api.ConvertAll(days, err, func(k reporting.DayFigures) dayBody {
 		return dayBody{Day: k.Day, SumsBody: sumsOf(&k.Sums)}
-	})), nil
+	})
 }
 
 // readDay parses text as a date and stores it through the given pointer, which it leaves unchanged if text is empty.

@@ -139,10 +139,7 @@ func (h *handlers) listVisits(ctx context.Context, in *struct {
 		return nil, err
 	}
 	rows, total, err := h.Assessment.Visits(ctx, api.Caller(ctx), n)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, newSupervisedBody)), nil
+	return api.ConvertPage(rows, total, err, newSupervisedBody)
 }
 
 type doneRequest struct {
@@ -252,10 +249,7 @@ func jointMeetingOf(m assessment.Meeting) jointMeetingBody {
 func (h *handlers) listJointMeetings(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[jointMeetingBody]], error) {
 	rows, total, err := h.Assessment.Meetings(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, jointMeetingOf)), nil
+	return api.ConvertPage(rows, total, err, jointMeetingOf)
 }
 
 func (h *handlers) showJointMeeting(ctx context.Context, meeting *assessment.Meeting,
@@ -283,10 +277,7 @@ func (h *handlers) listDecisions(ctx context.Context, in *struct {
 		return nil, err
 	}
 	rows, total, err := h.Assessment.Decisions(ctx, api.Caller(ctx), n)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, decisionOf)), nil
+	return api.ConvertPage(rows, total, err, decisionOf)
 }
 
 func (h *handlers) fulfilDecision(ctx context.Context, decision *assessment.Decision,

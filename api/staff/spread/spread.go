@@ -147,10 +147,7 @@ func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 	staff.BuildingUnitQuery
 }) (*api.Body[api.List[reminderBody]], error) {
 	rows, total, err := s.toRemind(ctx, thing, filterPage(in.BuildingUnitQuery, in.Offset(), in.PageSize))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(r document.Reminder) reminderBody { return reminderBody(r) })), nil
+	return api.ConvertPage(rows, total, err, func(r document.Reminder) reminderBody { return reminderBody(r) })
 }
 
 type reminderBookIn struct {

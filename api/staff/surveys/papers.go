@@ -55,12 +55,9 @@ func (h *handlers) listPapers(ctx context.Context, survey *model.Survey, in *str
 }) (*api.Body[api.List[listedSurveyPaper]], error) {
 	caller := api.Caller(ctx)
 	rows, total, err := h.Surveys.ListPapers(ctx, caller, survey, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(p model.SurveyPaper) listedSurveyPaper {
+	return api.ConvertPage(rows, total, err, func(p model.SurveyPaper) listedSurveyPaper {
 		return listedSurveyPaper{ID: p.ID, EnteredAt: p.EnteredAt, Own: p.EnteredBy == caller.ID}
-	})), nil
+	})
 }
 
 func (h *handlers) deletePaper(ctx context.Context, survey *model.Survey, in *struct {

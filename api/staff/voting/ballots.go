@@ -69,10 +69,7 @@ func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
 		MotionID: m.VoteID(), Participation: in.Status, Building: in.Building, Unit: in.Unit,
 		Door: in.Door(), Offset: in.Offset(), Limit: in.PageSize,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(doors, total, newVoterBody)), nil
+	return api.ConvertPage(doors, total, err, newVoterBody)
 }
 
 func newVoterBody(d doors.Door) voterBody {

@@ -104,12 +104,9 @@ func (h *handlers) proposeCorrection(ctx context.Context, in *struct {
 func (h *handlers) listCorrections(ctx context.Context,
 	in *MotionPath) (*api.Body[api.List[rollCorrectionBody]], error) {
 	rows, err := h.Voting.Roll.CorrectionsOf(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(c roll.CorrectionView) rollCorrectionBody {
+	return api.ConvertAll(rows, err, func(c roll.CorrectionView) rollCorrectionBody {
 		return correctionOf(api.Caller(ctx), c)
-	})), nil
+	})
 }
 
 // CorrectionPath holds the path parameters that identify a correction of a motion's voter roll (表决名册).

@@ -43,8 +43,5 @@ func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {
 	Code string `path:"code"`
 }) (*api.Body[document.BallotLayout], error) {
 	layout, err := h.Voting.Doors.MeasureSheet(ctx, found.sheet, found.lines)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(layout), nil
+	return api.Answer(layout), err
 }

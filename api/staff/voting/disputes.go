@@ -42,16 +42,13 @@ type disputeBody struct {
 
 func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[api.List[disputeBody]], error) {
 	rows, err := h.Voting.Ballots.DisputesOf(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(d ballot.DisputeView) disputeBody {
+	return api.ConvertAll(rows, err, func(d ballot.DisputeView) disputeBody {
 		return disputeBody{
 			ID: d.ID, VoterID: d.VoterID, Reason: d.Reason, Status: d.Status,
 			SettledBy: d.SettledBy, OpenedAt: d.OpenedAt, EndedAt: d.EndedAt,
 			Properties: newPropertyBodies(d.Properties),
 		}
-	})), nil
+	})
 }
 
 type settledBody struct {

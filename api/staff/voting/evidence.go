@@ -33,13 +33,10 @@ func (h *handlers) listEvidenceRequests(ctx context.Context, in *struct {
 	api.Page
 }) (*api.Body[api.List[evidenceRequestBody]], error) {
 	rows, total, err := h.Voting.Authority.ListEvidenceRequests(ctx, in.ID, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(r model.EvidenceRequest) evidenceRequestBody {
+	return api.ConvertPage(rows, total, err, func(r model.EvidenceRequest) evidenceRequestBody {
 		return evidenceRequestBody{ID: r.ID, Home: r.Home, Reason: r.Reason, At: r.At, Status: r.Status,
 			Answer: r.Answer, AnsweredBy: api.StaffOf(r.AnsweredBy)}
-	})), nil
+	})
 }
 
 func (h *handlers) answerEvidenceRequest(ctx context.Context, m *model.Motion, in *struct {

@@ -77,10 +77,7 @@ func (h *handlers) listGrants(ctx context.Context, in *struct {
 }) (*api.Body[api.List[grantBody]], error) {
 	rows, total, err := h.Voting.Authority.PaperGrants(ctx, api.Caller(ctx),
 		authority.GrantPage{Status: in.Status, Offset: in.Offset(), Limit: in.PageSize})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, grantOf)), nil
+	return api.ConvertPage(rows, total, err, grantOf)
 }
 
 func (h *handlers) approveGrant(ctx context.Context, in *struct {

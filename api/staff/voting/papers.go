@@ -89,14 +89,11 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	ballot.PendingFilter
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, in.PendingFilter, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(papers, total, func(p ballot.WaitingPaper) votebody.WaitingPaper {
+	return api.ConvertPage(papers, total, err, func(p ballot.WaitingPaper) votebody.WaitingPaper {
 		body := votebody.WaitingPaperOf(p)
 		body.Own = p.StaffID == api.Caller(ctx).ID
 		return body
-	})), nil
+	})
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {
@@ -201,12 +198,9 @@ type scrutineerBody struct {
 
 func (h *handlers) listScrutineers(ctx context.Context, in *MotionPath) (*api.Body[api.List[scrutineerBody]], error) {
 	rows, err := h.Voting.Authority.ScrutineersOf(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(s authority.NamedScrutineer) scrutineerBody {
+	return api.ConvertAll(rows, err, func(s authority.NamedScrutineer) scrutineerBody {
 		return scrutineerBody{ResidentID: s.ResidentID, Name: s.FullName, NamedAt: s.NamedAt}
-	})), nil
+	})
 }
 
 func (h *handlers) nameScrutineer(ctx context.Context, in *struct {

@@ -44,10 +44,7 @@ func (h *handlers) checkPrinting(ctx context.Context, m *model.Motion, in *struc
 }) (*api.Body[doors.PrintCheck], error) {
 	check, err := h.Voting.Doors.CheckPrinting(ctx, m,
 		doors.Printing{Building: in.Building, Unit: in.Unit, VoterID: in.VoterID, ByPost: in.ByPost})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(check), nil
+	return api.Answer(check), err
 }
 
 func (h *handlers) showBlankPaper(ctx context.Context, m *model.Motion,
@@ -57,10 +54,7 @@ func (h *handlers) showBlankPaper(ctx context.Context, m *model.Motion,
 		return nil, err
 	}
 	body, err := h.newPrintedLine(ctx, line)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(body), nil
+	return api.Answer(body), err
 }
 
 func (h *handlers) recordReading(ctx context.Context, in *struct {
@@ -86,10 +80,7 @@ type readingBody struct {
 
 func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[api.List[readingBody]], error) {
 	rows, err := h.Voting.Ballots.ListReadings(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(r ballot.OpenReading) readingBody {
+	return api.ConvertAll(rows, err, func(r ballot.OpenReading) readingBody {
 		body := readingBody{
 			VoterID: r.VoterID,
 			Entered: votebody.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: votebody.MarkedOf(in.ID,
@@ -104,7 +95,7 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 		}
 		body.Properties = newPropertyBodies(r.Homes)
 		return body
-	})), nil
+	})
 }
 
 type numberedBody struct {
@@ -121,11 +112,8 @@ func (h *handlers) findByNumber(ctx context.Context, in *struct {
 	Number string `path:"number"`
 }) (*api.Body[api.List[numberedBody]], error) {
 	found, err := h.Voting.Ballots.FindByNumber(ctx, in.ID, in.Number)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(found, func(b ballot.NumberedBallot) numberedBody {
+	return api.ConvertAll(found, err, func(b ballot.NumberedBallot) numberedBody {
 		return numberedBody{VoterID: b.VoterID, Version: b.Version, Channel: b.Channel, CastAt: b.CastAt, Current: b.Current,
 			Properties: newPropertyBodies(b.Homes)}
-	})), nil
+	})
 }

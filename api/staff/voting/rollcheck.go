@@ -59,15 +59,12 @@ type reportedBody struct {
 
 func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[api.List[reportedBody]], error) {
 	rows, err := h.Voting.Roll.ReportsOn(ctx, in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, func(r roll.ReportView) reportedBody {
+	return api.ConvertAll(rows, err, func(r roll.ReportView) reportedBody {
 		return reportedBody{
 			ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: r.Words, Files: r.Files,
 			Status: r.Status, Answer: r.Answer, At: r.At, AnsweredAt: r.AnsweredAt,
 		}
-	})), nil
+	})
 }
 
 // ReportPath holds the path parameters that identify an owner's report of an error in a motion's voter roll.
