@@ -23,9 +23,8 @@ const largestPush = 64 << 10
 func (h *handlers) registerPushes(a *api.API) {
 	const tag, path = "平台", "/wechat/push"
 	api.Handle(a, getRoute(path, tag, "answer WeChat's verification of the server's address"), h.echoPushTest)
-	push := api.Route{Method: http.MethodPost, Path: "/api/v1/public" + path, Tag: tag,
-		Name: "receive a signed and encrypted event from WeChat", Audience: api.Anyone, MaxBody: largestPush}
-	api.Handle(a, push, h.receivePush)
+	api.Handle(a, api.Route{Method: http.MethodPost, Path: "/api/v1/public" + path, Tag: tag,
+		Name: "receive a signed and encrypted event from WeChat", Audience: api.Anyone, MaxBody: largestPush}, h.receivePush)
 	api.Handle(a, getRoute("/media/{token}", tag, "a picture for WeChat to moderate; the link is valid for half an hour"),
 		h.serveMedia)
 }

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -21,7 +20,7 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	api.HandleOn(a, api.On(show, h.seesAssembly), h.showMotion)
 	tally := getRoute("/assemblies/{id}/tally", tag, "the tally of an assembly and of each of its motions")
 	api.Handle(a, api.On(tally, h.seesAssembly), h.showAssemblyTally)
-	cast := newRoute(http.MethodPut, "/assemblies/{id}/ballots/{voter_id}", tag,
+	cast := putRoute("/assemblies/{id}/ballots/{voter_id}", tag,
 		"cast a ballot on all motions of an assembly; all answers are stored or none")
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
 	api.Handle(a, cast, h.castAssemblyBallot)

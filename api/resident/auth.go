@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -71,7 +70,7 @@ type TieBody struct {
 func (h *handlers) registerSessions(a *api.API) {
 	const tag = "登录"
 	desk := accountbody.SessionHandlers{Identity: h.Identity}
-	enter := newRoute(http.MethodPost, "/auth/wechat", tag, "log in with the code of wx.login")
+	enter := postRoute("/auth/wechat", tag, "log in with the code of wx.login")
 	enter.Audience = api.Anyone
 	api.Handle(a, enter, h.logIn)
 	api.Handle(a, deleteRoute("/auth/session", tag, "log out"), desk.LogOut)
@@ -79,12 +78,6 @@ func (h *handlers) registerSessions(a *api.API) {
 	api.Handle(a, getRoute("/me/sessions", tag, "list the caller's sessions"), desk.List)
 	api.Handle(a, deleteRoute("/me/sessions/{id}", tag, "end one of the caller's sessions"), desk.Revoke)
 	api.Handle(a, deleteRoute("/me/sessions", tag, "end all the caller's sessions, including this one"), desk.RevokeAll)
-}
-
-func deleteRoute(path, tag, name string) api.Route {
-	r := newRoute(http.MethodDelete, path, tag, name)
-	r.Status = http.StatusNoContent
-	return r
 }
 
 func (h *handlers) logIn(ctx context.Context, in *struct {

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/model"
@@ -11,11 +10,9 @@ import (
 
 func (h *handlers) registerBindings(a *api.API) {
 	const tag = "绑定房屋"
-	bind := newRoute(http.MethodPost, "/me/bindings", tag, "ask to bind the caller to a home")
-	bind.Status = http.StatusCreated
-	api.Handle(a, bind, h.requestBinding)
+	api.Handle(a, createRoute("/me/bindings", tag, "ask to bind the caller to a home"), h.requestBinding)
 	api.Handle(a, getRoute("/me/bindings", tag, "list the caller's bindings to homes"), h.listBindings)
-	complete := newRoute(http.MethodPost, "/me/bindings/{id}/details", tag,
+	complete := postRoute("/me/bindings/{id}/details", tag,
 		"add a number, photos or the missing name to one's pending request; nothing is compared")
 	complete.Check = h.isMine
 	api.Handle(a, complete, h.addDetails)
@@ -23,8 +20,7 @@ func (h *handlers) registerBindings(a *api.API) {
 	leave.Check = h.isMine
 	api.Handle(a, leave, h.moveOut)
 	api.Handle(a, getRoute("/me/other-homes", tag, "a verified owner's other homes in the estate"), h.listOtherHomes)
-	add := newRoute(http.MethodPost, "/me/other-homes", tag, "bind one's other homes with the first one's proof")
-	add.Status = http.StatusCreated
+	add := createRoute("/me/other-homes", tag, "bind one's other homes with the first one's proof")
 	api.Handle(a, add, h.bindOtherHomes)
 	h.registerWaitingAnswers(a, tag)
 }

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -15,7 +14,7 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 	own := api.ByID(h.Collections.FindOwnCollection)
 	api.HandleOn(a, api.On(getRoute("/collections/{id}", tag, "what a collection asks of one's homes, and its total"),
 		own), h.showCollection)
-	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/collections/{id}/pledges/{property_id}", tag,
+	api.HandleOn(a, api.On(putRoute("/collections/{id}/pledges/{property_id}", tag,
 		"pledge or decline what one's home is asked for"), own), h.promiseAmount)
 }
 

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/casebody"
@@ -18,10 +17,9 @@ func (h *handlers) registerComplaints(a *api.API) {
 	}
 	api.Handle(a, getRoute("/complaint-categories", tag,
 		"list the categories of cases, with the responsible department and its duty"), h.listCategories)
-	api.Handle(a, newRoute(http.MethodPost, "/complaint-suggestions", tag,
+	api.Handle(a, postRoute("/complaint-suggestions", tag,
 		"suggest a category for a text, and whom to call at once in a danger"), h.suggestCategory)
-	file := newRoute(http.MethodPost, "/complaints", tag, "file a case")
-	file.Status = http.StatusCreated
+	file := createRoute("/complaints", tag, "file a case")
 	file.Detached = true
 	api.Handle(a, file, h.fileComplaint)
 	api.Handle(a, getRoute("/complaints", tag, "one's own cases"), h.listComplaints)
@@ -35,16 +33,15 @@ func (h *handlers) registerComplaints(a *api.API) {
 		r.Detached = true
 		return r
 	}
-	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/rating", tag,
+	api.Handle(a, ready(postRoute("/complaints/{id}/rating", tag,
 		"rate a case: stars, whether it is resolved, and a comment"), complaint.Rate), h.rateComplaint)
-	api.Handle(a, ready(newRoute(http.MethodPost, "/complaints/{id}/reopen", tag,
+	api.Handle(a, ready(postRoute("/complaints/{id}/reopen", tag,
 		"reopen a case, within 15 days, at most twice"), complaint.Reopen), h.reopenComplaint)
-	message := newRoute(http.MethodPost, "/complaints/{id}/messages", tag, "add words or photos to one's open case")
-	message.Status = http.StatusCreated
+	message := createRoute("/complaints/{id}/messages", tag, "add words or photos to one's open case")
 	message.Detached = true
 	api.Handle(a, mine(message), h.addCaseMessage)
 	api.Handle(a, getRoute("/streets", tag, "the streets, for a report outside every estate"), h.listStreets)
-	join := newRoute(http.MethodPost, "/complaints/{id}/me-too", tag,
+	join := postRoute("/complaints/{id}/me-too", tag,
 		"join a neighbour's case, with or without a report, and be notified of its answer")
 	join.Detached = true
 	join.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/doubtbody"
@@ -16,14 +15,12 @@ type denialBody struct {
 
 func (h *handlers) registerDenials(a *api.API) {
 	const tag = "待核实"
-	deny := newRoute(http.MethodPost, "/me/entries/{entry_id}/denial", tag, "deny anything that staff entered")
+	deny := postRoute("/me/entries/{entry_id}/denial", tag, "deny anything that staff entered")
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, deny), h.denyEntry)
 	api.Handle(a, getRoute("/me/entries", tag,
 		"list everything that staff entered in the caller's name, with denials and their answers"), h.listEntries)
-	seen := newRoute(http.MethodPut, "/me/entries/{entry_id}/seen", tag,
-		"take an entry off one's home screen; it is no consent, and one can still deny it")
-	seen.Status = http.StatusNoContent
-	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, seen), h.markEntrySeen)
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, putRoute("/me/entries/{entry_id}/seen", tag,
+		"take an entry off one's home screen; it is no consent, and one can still deny it")), h.markEntrySeen)
 	scan := getRoute("/me/entries/{entry_id}/scans/{file_id}", tag, "a scan of one's own entry")
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, scan), h.showEntryScan)
 }

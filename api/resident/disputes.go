@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -12,11 +11,9 @@ import (
 
 func (h *handlers) registerDisputes(a *api.API) {
 	const tag, path = "表决", "/motions/{id}/ballots/{voter_id}/dispute"
-	raise := newRoute(http.MethodPost, path, tag, "object, as a co-owner, to the ballot that stands")
-	raise.Status = http.StatusCreated
+	raise := createRoute(path, tag, "object, as a co-owner, to the ballot that stands")
 	api.HandleOn(a, api.On(raise, h.mayCast), h.disputeBallot)
-	withdraw := api.On(deleteRoute(path, tag, "withdraw one's own objection"), h.mayCast)
-	api.HandleOn(a, withdraw, h.withdrawDispute)
+	api.HandleOn(a, api.On(deleteRoute(path, tag, "withdraw one's own objection"), h.mayCast), h.withdrawDispute)
 }
 
 type disputeBody struct {

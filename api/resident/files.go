@@ -2,19 +2,18 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
 )
 
 func (h *handlers) registerFiles(a *api.API) {
-	upload := newRoute(http.MethodPost, "/files", "文件", "upload a picture or a PDF, whose id other requests take")
-	upload.Status, upload.MaxBody = http.StatusCreated, api.LargestUpload
+	upload := createRoute("/files", "文件", "upload a picture or a PDF, whose id other requests take")
+	upload.MaxBody = api.LargestUpload
 	uploads := accountbody.Uploads{Files: h.Files}
 	upload.Check = uploads.CheckAllowed
 	api.Handle(a, upload, uploads.Store)
-	api.Handle(a, newRoute(http.MethodPost, "/file-links", "文件",
+	api.Handle(a, postRoute("/file-links", "文件",
 		"create links that open files without a token, for five minutes"), a.Links)
 	api.Handle(a, getRoute("/me/files/{file_id}", "我的信息", "a picture or PDF that one uploaded oneself"), h.ownFile)
 }

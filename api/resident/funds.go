@@ -3,7 +3,6 @@ package resident
 import (
 	"context"
 	"io"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -18,21 +17,17 @@ import (
 func (h *handlers) registerFunds(a *api.API) {
 	const tag = "资金"
 	h.registerCollections(a, tag)
-	onLift := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/pledges/{property_id}", tag,
-		"pledge for one's home on this version of a lift plan"), h.tieToPlanHome)
-	api.HandleOn(a, onLift, h.pledgeLift)
-	made := newRoute(http.MethodPost, "/pledges", tag, "offer money, labour or goods to one's estate")
-	made.Status = http.StatusCreated
-	api.Handle(a, made, h.pledgeEstate)
+	api.HandleOn(a, api.On(putRoute("/lift-plans/{id}/pledges/{property_id}", tag,
+		"pledge for one's home on this version of a lift plan"), h.tieToPlanHome), h.pledgeLift)
+	api.Handle(a, createRoute("/pledges", tag, "offer money, labour or goods to one's estate"), h.pledgeEstate)
 	api.Handle(a, getRoute("/pledges", tag, "one's own pledges, with what came in"), h.myPledges)
-	withdraw := api.On(newRoute(http.MethodPost, "/pledges/{id}/withdraw", tag,
-		"withdraw a pledge; possible until the agreement is signed"), api.ByID(h.Funds.OwnPledge))
-	api.HandleOn(a, withdraw, h.withdrawPledge)
-	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up", tag,
+	api.HandleOn(a, api.On(postRoute("/pledges/{id}/withdraw", tag,
+		"withdraw a pledge; possible until the agreement is signed"), api.ByID(h.Funds.OwnPledge)), h.withdrawPledge)
+	api.HandleOn(a, api.On(postRoute("/pledges/{id}/top-up", tag,
 		"accept the top-up that a settlement asks beyond the signed share"), api.ByID(h.Funds.OwnPledge)), h.acceptTopUp)
-	api.HandleOn(a, api.On(newRoute(http.MethodPost, "/pledges/{id}/top-up/decline", tag,
+	api.HandleOn(a, api.On(postRoute("/pledges/{id}/top-up/decline", tag,
 		"decline the top-up that a settlement asks beyond the signed share"), api.ByID(h.Funds.OwnPledge)), h.declineTopUp)
-	api.HandleOn(a, api.On(newRoute(http.MethodPut, "/pledges/{id}/said-paid", tag,
+	api.HandleOn(a, api.On(putRoute("/pledges/{id}/said-paid", tag,
 		"say that one has paid, or take that back; it books nothing"), api.ByID(h.Funds.OwnPledge)), h.sayPaid)
 	certificate := getRoute("/pledges/{id}/certificate.pdf", tag, "the certificate of what one has pledged and paid, A4")
 	api.HandleOn(a, api.On(certificate, api.ByID(h.Funds.VisiblePledge)), h.ownCertificate)

@@ -3,7 +3,6 @@ package resident
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -13,10 +12,8 @@ import (
 
 func (h *handlers) registerGrants(a *api.API) {
 	const tag = "委托"
-	grant := newRoute(http.MethodPost, "/me/grants", tag,
-		"authorise another verified person to vote on the caller's behalf")
-	grant.Status = http.StatusCreated
-	api.Handle(a, grant, h.createGrant)
+	api.Handle(a, createRoute("/me/grants", tag, "authorise another verified person to vote on the caller's behalf"),
+		h.createGrant)
 	api.Handle(a, getRoute("/me/grants", tag,
 		"list the voting authorisations that the caller gave and received"), h.listGrants)
 	revoke := deleteRoute("/me/grants/{id}", tag, "end a grant that was not used")
@@ -24,7 +21,7 @@ func (h *handlers) registerGrants(a *api.API) {
 	api.Handle(a, revoke, h.revokeGrant)
 	api.Handle(a, getRoute("/grants/{token}", tag, "whose ballot a grant is about, before one accepts it"),
 		h.showInvitation)
-	api.Handle(a, newRoute(http.MethodPost, "/grants/{token}/accept", tag,
+	api.Handle(a, postRoute("/grants/{token}/accept", tag,
 		"accept an authorisation to vote for somebody"), h.acceptGrant)
 }
 

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/model"
@@ -14,7 +13,7 @@ func (h *handlers) registerHousehold(a *api.API) {
 	show := getRoute("/me/household-requests/{id}", tag, "somebody else's request for a home that one owns; logged")
 	show.Check = h.ownsRequestedHome
 	api.Handle(a, show, h.showHouseholdRequest)
-	answer := newRoute(http.MethodPost, "/me/household-requests/{id}/answer", tag,
+	answer := postRoute("/me/household-requests/{id}/answer", tag,
 		"confirm or refuse one's own tenant or relative")
 	answer.Check = h.ownsRequestedHome
 	api.Handle(a, answer, h.answerHouseholdRequest)

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
@@ -14,16 +13,13 @@ func (h *handlers) registerInbox(a *api.API) {
 	inbox := accountbody.Inbox{Messages: h.Messages}
 	api.Handle(a, getRoute("/inbox", tag,
 		"list the caller's messages, newest first, with only the latest on each subject"), h.listInbox)
-	all := newRoute(http.MethodPost, "/inbox/read", tag, "mark all messages as read")
-	all.Status = http.StatusNoContent
-	api.Handle(a, all, inbox.MarkAllRead)
-	read := newRoute(http.MethodPost, "/inbox/{id}/read", tag, "mark a message as read")
-	read.Status = http.StatusNoContent
+	api.Handle(a, postRoute("/inbox/read", tag, "mark all messages as read"), inbox.MarkAllRead)
+	read := postRoute("/inbox/{id}/read", tag, "mark a message as read")
 	read.Check = inbox.CheckOwner
 	api.Handle(a, read, inbox.MarkRead)
 	api.Handle(a, getRoute("/me/subscriptions", tag, "which messages may be pushed to one's phone, and how many more"),
 		h.listConsents)
-	api.Handle(a, newRoute(http.MethodPost, "/me/subscriptions", tag,
+	api.Handle(a, postRoute("/me/subscriptions", tag,
 		"report the caller's answer to WeChat's prompt for subscribe messages"), h.allowMessages)
 }
 

@@ -3,7 +3,6 @@ package resident
 import (
 	"context"
 	"io"
-	"net/http"
 	"slices"
 	"time"
 
@@ -25,12 +24,11 @@ import (
 func (h *handlers) registerLifts(a *api.API) {
 	const tag = "加装电梯"
 	h.registerLiftDrawings(a, tag)
-	say := api.On(newRoute(http.MethodPut, "/units/{unit_id}/lift-intents/{property_id}", tag,
-		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome)
-	api.HandleOn(a, say, h.recordIntent)
+	api.HandleOn(a, api.On(putRoute("/units/{unit_id}/lift-intents/{property_id}", tag,
+		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome), h.recordIntent)
 	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-intents", tag,
 		"the neighbours' intents as counts, once five have answered")), h.listLiftIntents)
-	api.HandleOn(a, h.inUnit(newRoute(http.MethodPost, "/units/{unit_id}/lift-campaigns", tag,
+	api.HandleOn(a, h.inUnit(postRoute("/units/{unit_id}/lift-campaigns", tag,
 		"start a campaign for a lift in one's stairwell")), h.startCampaign)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}", tag, "a lift plan with every home's share")), h.showLift)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/my-share", tag,
@@ -39,13 +37,13 @@ func (h *handlers) registerLifts(a *api.API) {
 		h.readAgreement)
 	api.HandleOn(a, h.onAgreement(getRoute("/lift-plans/{id}/agreement", tag, "the agreement on this version, as text")),
 		h.transcribeAgreement)
-	sign := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/agreement/{property_id}", tag,
+	sign := api.On(putRoute("/lift-plans/{id}/agreement/{property_id}", tag,
 		"sign the cost agreement on this version"), h.tieToPlanHome)
 	api.HandleOn(a, sign, func(ctx context.Context, tie *registry.BoundHome,
 		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
 		return h.signLift(ctx, tie, model.LiftAgreement, in)
 	})
-	consent := api.On(newRoute(http.MethodPut, "/lift-plans/{id}/consent/{property_id}", tag,
+	consent := api.On(putRoute("/lift-plans/{id}/consent/{property_id}", tag,
 		"consent to the lift occupying part of one's property"), h.tieToPlanHome)
 	api.HandleOn(a, consent, func(ctx context.Context, tie *registry.BoundHome,
 		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -14,10 +13,9 @@ import (
 func (h *handlers) registerMeetings(a *api.API) {
 	const tag = "会议"
 	api.Handle(a, getRoute("/meetings", tag, "meetings for one's own homes"), h.listMeetings)
-	show := api.On(getRoute("/meetings/{id}", tag, "a meeting, and whether one came"),
-		api.ByID(h.Notices.FindMeetingForResident))
-	api.HandleOn(a, show, h.showMeeting)
-	api.Handle(a, newRoute(http.MethodPost, "/meetings/sign-in", tag, "sign in by the code that hangs in the room"),
+	api.HandleOn(a, api.On(getRoute("/meetings/{id}", tag, "a meeting, and whether one came"),
+		api.ByID(h.Notices.FindMeetingForResident)), h.showMeeting)
+	api.Handle(a, postRoute("/meetings/sign-in", tag, "sign in by the code that hangs in the room"),
 		h.signIn)
 }
 

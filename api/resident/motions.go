@@ -3,7 +3,6 @@ package resident
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -143,7 +142,7 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.Handle(a, getRoute("/motions", tag, "motions of one's own estates"), h.listMotions)
 	show := api.On(getRoute("/motions/{id}", tag, "a motion, with the ballots one may cast"), h.seesMotion)
 	api.HandleOn(a, show, h.showMotion)
-	cast := newRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot")
+	cast := putRoute("/motions/{id}/ballots/{voter_id}", tag, "cast or change a ballot")
 	cast.Check, cast.HandlerChecks = h.checkMayCast, true
 	api.Handle(a, cast, h.castBallot)
 	h.registerProof(a)

@@ -3,7 +3,6 @@ package resident
 import (
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 
 	"gongdi/api"
@@ -25,21 +24,13 @@ func (h *handlers) registerNotices(a *api.API) {
 	api.HandleOn(a, seen(getRoute("/notices/{id}", tag,
 		"a notice, with the caller's objections and suggestions")), h.showNotice)
 	api.Handle(a, seen(getRoute("/notices/{id}/files/{file_id}", tag, "an attachment")), h.noticeFile)
-	read := seen(newRoute(http.MethodPost, "/notices/{id}/read", tag, "record that the household has read a notice"))
-	read.Status = http.StatusNoContent
-	api.Handle(a, read, h.readNotice)
-	confirm := seen(newRoute(http.MethodPost, "/notices/{id}/confirm", tag,
-		"confirm that the household knows of a notice"))
-	confirm.Status = http.StatusNoContent
-	api.Handle(a, confirm, h.confirmNotice)
-	object := seen(newRoute(http.MethodPost, "/notices/{id}/objections", tag,
-		"object to a notice during its publicity period"))
-	object.Status = http.StatusCreated
-	api.Handle(a, object, h.fileObjection)
-	suggest := seen(newRoute(http.MethodPost, "/notices/{id}/suggestions", tag,
-		"make a suggestion on a draft, a drawing or a scheme"))
-	suggest.Status = http.StatusCreated
-	api.Handle(a, suggest, h.fileSuggestion)
+	api.Handle(a, seen(postRoute("/notices/{id}/read", tag, "record that the household has read a notice")), h.readNotice)
+	api.Handle(a, seen(postRoute("/notices/{id}/confirm", tag, "confirm that the household knows of a notice")),
+		h.confirmNotice)
+	api.Handle(a, seen(createRoute("/notices/{id}/objections", tag, "object to a notice during its publicity period")),
+		h.fileObjection)
+	api.Handle(a, seen(createRoute("/notices/{id}/suggestions", tag,
+		"make a suggestion on a draft, a drawing or a scheme")), h.fileSuggestion)
 	withdraw := deleteRoute("/objections/{id}", tag, "withdraw one's objection")
 	withdraw.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Notices.CheckObjectionExists(ctx, "", caller.ID, param("id"))

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/service/privacy"
@@ -11,8 +10,7 @@ import (
 func (h *handlers) ownData(a *api.API) {
 	const tag = "我的信息"
 	api.Handle(a, getRoute("/me/data", tag, "a copy of everything that is kept about oneself"), h.copyOfMine)
-	ask := newRoute(http.MethodPost, "/me/corrections", tag, "ask the office to correct what it keeps about one's home")
-	ask.Status = http.StatusCreated
+	ask := createRoute("/me/corrections", tag, "ask the office to correct what it keeps about one's home")
 	api.Handle(a, ask, h.askCorrection)
 	api.Handle(a, deleteRoute("/me", tag, "delete the caller's account; ballots already cast still count"),
 		h.leaveForGood)

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/votebody"
@@ -17,21 +16,20 @@ import (
 // and a scrutineer (监票人) checks the entered papers.
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "表决"
-	settle := api.On(newRoute(http.MethodPost, "/motions/{id}/ballots/{voter_id}/conflict", tag,
-		"choose whether one's paper ballot or one's ballot on the phone counts"), h.mayCast)
-	api.HandleOn(a, settle, h.settleConflict)
+	api.HandleOn(a, api.On(postRoute("/motions/{id}/ballots/{voter_id}/conflict", tag,
+		"choose whether one's paper ballot or one's ballot on the phone counts"), h.mayCast), h.settleConflict)
 	list := getRoute("/motions/{id}/papers", tag, "the papers that wait for their check, for a scrutineer")
 	list.Check = h.findScrutinised
 	api.Handle(a, list, h.papersToCheck)
 	scan := getRoute("/motions/{id}/papers/{voter_id}/scans/{file_id}", tag, "a scan of a paper, for a scrutineer")
 	scan.Check = h.findScrutinised
 	api.Handle(a, scan, h.showScan)
-	check := newRoute(http.MethodPost, "/motions/{id}/confirmations", tag, "confirm entries as a scrutineer")
+	check := postRoute("/motions/{id}/confirmations", tag, "confirm entries as a scrutineer")
 	check.Check = h.findScrutinised
 	api.Handle(a, check, h.checkPapers)
-	read := newRoute(http.MethodPut, "/motions/{id}/papers/{voter_id}/reading", tag,
+	read := putRoute("/motions/{id}/papers/{voter_id}/reading", tag,
 		"record, as a scrutineer, that a paper differs from what was entered")
-	read.Check, read.Status = h.findScrutinised, http.StatusNoContent
+	read.Check = h.findScrutinised
 	api.Handle(a, read, h.recordReading)
 }
 

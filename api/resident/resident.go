@@ -57,3 +57,18 @@ func newRoute(method, path, tag, name string) api.Route {
 }
 
 func getRoute(path, tag, name string) api.Route { return newRoute(http.MethodGet, path, tag, name) }
+
+func postRoute(path, tag, name string) api.Route { return newRoute(http.MethodPost, path, tag, name) }
+
+func putRoute(path, tag, name string) api.Route { return newRoute(http.MethodPut, path, tag, name) }
+
+func deleteRoute(path, tag, name string) api.Route {
+	return newRoute(http.MethodDelete, path, tag, name)
+}
+
+// createRoute returns a POST route whose success status is 201.
+func createRoute(path, tag, name string) api.Route {
+	r := postRoute(path, tag, name)
+	r.Status = http.StatusCreated
+	return r
+}

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -16,9 +15,8 @@ func (h *handlers) rollChecks(a *api.API) {
 	const tag = "名册核对"
 	api.Handle(a, getRoute("/me/roll-checks", tag,
 		"how the caller's homes are listed on draft rolls that are open for checking"), h.listChecks)
-	report := newRoute(http.MethodPost, "/motions/{id}/roll-reports", tag,
+	report := createRoute("/motions/{id}/roll-reports", tag,
 		"report an error about one's home on a draft roll")
-	report.Status = http.StatusCreated
 	report.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Voting.Roll.RequireOpenCheck(ctx, caller, param("id"))
 	}

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/service/registry"
@@ -10,7 +9,7 @@ import (
 
 func (h *handlers) registerSMSWish(a *api.API, tag string) {
 	api.Handle(a, getRoute("/me/sms", tag, "whether the caller's numbers in the owners' list receive SMS"), h.showSMSWish)
-	api.Handle(a, newRoute(http.MethodPut, "/me/sms", tag, "stop or allow SMS to the caller's numbers"), h.setSMSWish)
+	api.Handle(a, putRoute("/me/sms", tag, "stop or allow SMS to the caller's numbers"), h.setSMSWish)
 }
 
 func (h *handlers) showSMSWish(ctx context.Context, _ *struct{}) (*api.Body[registry.SMSPreference], error) {

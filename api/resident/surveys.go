@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -20,10 +19,10 @@ func (h *handlers) registerSurveys(a *api.API) {
 	api.Handle(a, getRoute("/surveys", tag, "list the current and past surveys addressed to the caller"), h.listSurveys)
 	api.HandleOn(a, mine(getRoute("/surveys/{id}", tag,
 		"a survey with its questions, and what was answered for one's homes")), h.showSurvey)
-	api.HandleOn(a, mine(newRoute(http.MethodPut, "/surveys/{id}/response", tag, "answer for one's home, or for oneself")),
+	api.HandleOn(a, mine(putRoute("/surveys/{id}/response", tag, "answer for one's home, or for oneself")),
 		h.answerSurvey)
 	api.HandleOn(a, mine(getRoute("/surveys/{id}/draft", tag, "what one has filled in so far")), h.resumeSurvey)
-	api.HandleOn(a, mine(newRoute(http.MethodPut, "/surveys/{id}/draft", tag,
+	api.HandleOn(a, mine(putRoute("/surveys/{id}/draft", tag,
 		"save one's unfinished answers; an empty draft deletes them")), h.saveSurveyDraft)
 }
 

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
@@ -14,7 +13,7 @@ func (h *handlers) registerWaitingAnswers(a *api.API, tag string) {
 	show := getRoute(path, tag, "a poll or survey for a resident who is not yet verified, with her waiting answer")
 	show.Check = h.isMine
 	api.Handle(a, show, h.showWaitingAnswer)
-	put := newRoute(http.MethodPut, path, tag, "answer a poll or named survey before one is verified")
+	put := putRoute(path, tag, "answer a poll or named survey before one is verified")
 	put.Check = h.isMine
 	api.Handle(a, put, h.putWaitingAnswer)
 }

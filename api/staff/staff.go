@@ -29,23 +29,21 @@ func PostRoute(path, tag, name string, right model.Right) api.Route {
 	return NewRoute(http.MethodPost, path, tag, name, right)
 }
 
-// DeleteRoute returns a staff DELETE route whose success status is 204.
-func DeleteRoute(path, tag, name string, right model.Right) api.Route {
-	r := NewRoute(http.MethodDelete, path, tag, name, right)
-	r.Status = http.StatusNoContent
-	return r
-}
-
-// WithStatusNoContent returns the route with the success status 204.
-func WithStatusNoContent(r api.Route) api.Route {
-	r.Status = http.StatusNoContent
-	return r
-}
-
-// WithStatusCreated returns the route with the success status 201.
-func WithStatusCreated(r api.Route) api.Route {
+// CreateRoute returns a staff POST route whose success status is 201.
+func CreateRoute(path, tag, name string, right model.Right) api.Route {
+	r := PostRoute(path, tag, name, right)
 	r.Status = http.StatusCreated
 	return r
+}
+
+// PutRoute returns a staff PUT route.
+func PutRoute(path, tag, name string, right model.Right) api.Route {
+	return NewRoute(http.MethodPut, path, tag, name, right)
+}
+
+// DeleteRoute returns a staff DELETE route.
+func DeleteRoute(path, tag, name string, right model.Right) api.Route {
+	return NewRoute(http.MethodDelete, path, tag, name, right)
 }
 
 // PDFType is the media type of a PDF file.

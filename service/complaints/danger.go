@@ -14,7 +14,6 @@ import (
 	"gongdi/model/rule/complaint"
 	"gongdi/model/rule/term"
 	"gongdi/service/support/calendar"
-	"gongdi/service/support/messages"
 )
 
 // DangerWords maps each kind of danger (险情) to its Chinese label for staff.
@@ -126,7 +125,7 @@ func (d *runningStep) saveDanger(c *model.Complaint, origin, words string) error
 		return err
 	}
 	step := &model.ComplaintStep{Step: model.StepMarkDanger, OpenToResident: true,
-		Detail: origin + DangerWords[c.Danger] + "，处置期限" + messages.FormatInstant(c.DueAt)}
+		Detail: origin + DangerWords[c.Danger] + "，处置期限" + quantity.InstantWords(c.DueAt)}
 	if err := d.insertStep(d.tx, d.caller, c, step, words); err != nil {
 		return err
 	}

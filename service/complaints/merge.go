@@ -79,7 +79,7 @@ func (d *runningStep) absorbInto(other *model.Complaint) error {
 	step := &model.ComplaintStep{Step: model.StepAbsorbed, Detail: absorbedPrefix + d.c.Number}
 	isEarlier := other.DueAt.Before(due)
 	if isEarlier {
-		step.Detail += "，期限提前到" + messages.FormatInstant(other.DueAt)
+		step.Detail += "，期限提前到" + quantity.InstantWords(other.DueAt)
 	}
 	if err := d.insertStep(d.tx, d.caller, other, step, ""); err != nil {
 		return err

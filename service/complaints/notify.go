@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/messages"
 )
@@ -265,7 +266,7 @@ var alertTexts = map[model.AlertKind]struct {
 // sendAlert notifies the recipients of a deadline alert (催办), in the transaction that raised the alert.
 func (s *Service) sendAlert(tx *gorm.DB, c *model.Complaint, kind model.AlertKind, at time.Time) error {
 	alert := alertTexts[kind]
-	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, messages.FormatInstant(c.DueAt), alert.text)
+	text := fmt.Sprintf("诉求 %s（%s，%s到期）%s", c.Number, c.DepartmentName, quantity.InstantWords(c.DueAt), alert.text)
 	onPaper, err := listPaperHandlers(tx, c)
 	if err != nil {
 		return err
@@ -284,7 +285,7 @@ func (s *Service) notifyOfDanger(tx *gorm.DB, c *model.Complaint, at time.Time) 
 	if c.Danger == model.NoDanger || c.Status == complaint.Merged {
 		return nil
 	}
-	text := "险情：诉求 " + c.Number + "（" + c.DepartmentName + "）须在" + messages.FormatInstant(c.DueAt) + "前处置，请立即处理"
+	text := "险情：诉求 " + c.Number + "（" + c.DepartmentName + "）须在" + quantity.InstantWords(c.DueAt) + "前处置，请立即处理"
 	return s.notifyOf(tx, c, allDesks,
 		messages.Notification{Kind: "case_danger", Text: text, PushText: "一件险情，请立即处理"}, at)
 }

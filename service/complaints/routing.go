@@ -16,7 +16,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/county"
-	"gongdi/service/support/messages"
 )
 
 // constructionAgentCode is the code of the construction agent (代建), the department that handles cases under warranty.
@@ -282,7 +281,7 @@ func describeTerm(c *model.Complaint) string {
 		return "最迟" + lastDay(c.DueAt, c.Provisional) + "办结并答复"
 	}
 	if c.CentreDueAt != nil && c.ExtensionDays == 0 {
-		return "按12345中心的时限办结并答复，最迟" + messages.FormatInstant(c.DueAt)
+		return "按12345中心的时限办结并答复，最迟" + quantity.InstantWords(c.DueAt)
 	}
 	return fmt.Sprintf("%d个工作日内办结并答复，最迟%s", c.ResolveDays+c.ExtensionDays, lastDay(c.DueAt, c.Provisional))
 }

@@ -392,7 +392,7 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 		return fmt.Errorf("read the last step of case %s: %w", d.c.ID, err)
 	}
 	if len(last) > 0 {
-		e.Detail += "（" + strings.TrimSpace(messages.FormatInstant(last[0].At)+" "+last[0].ActorName) + "）"
+		e.Detail += "（" + strings.TrimSpace(quantity.InstantWords(last[0].At)+" "+last[0].ActorName) + "）"
 	}
 	if len(allowed) == 0 {
 		e.Detail += "，没有可以进行的步骤"

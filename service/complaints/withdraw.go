@@ -6,6 +6,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/messages"
 )
@@ -49,7 +50,7 @@ func (d *runningStep) strikeAnswer(answer *model.ComplaintStep, history []model.
 	if err != nil {
 		return fmt.Errorf("withdraw the answer of case %s: %w", c.ID, err)
 	}
-	d.step.Detail = "撤回" + messages.FormatInstant(answer.At) + "的答复。" + d.step.Detail
+	d.step.Detail = "撤回" + quantity.InstantWords(answer.At) + "的答复。" + d.step.Detail
 	c.AnsweredAt = nil
 	c.DaysTaken = 0
 	if earlier := findLastStep(history, complaint.Answer); earlier != nil { // An answer from before a reopening.
@@ -113,7 +114,7 @@ func (d *runningStep) saveResumed() error {
 // 12345 hotline.
 func formatDeadline(c *model.Complaint) string {
 	if isUrgent(c) || c.CentreDueAt != nil {
-		return messages.FormatInstant(c.DueAt)
+		return quantity.InstantWords(c.DueAt)
 	}
 	return lastDay(c.DueAt, c.Provisional)
 }

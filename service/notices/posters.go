@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/registry"
 	"gongdi/service/support/identity"
-	"gongdi/service/support/messages"
 )
 
 // DoorText returns the text of a notice's stairwell poster. It returns ErrNotPublished for a draft or withdrawn notice.
@@ -88,7 +88,7 @@ func formatHappening(n *model.Notice) string {
 	if end := n.HappeningEnd(); end != nil {
 		return "时间：" + formatTimes(*n.HappensFrom, *end)
 	}
-	return "时间：" + messages.FormatInstant(*n.HappensFrom) + "起"
+	return "时间：" + quantity.InstantWords(*n.HappensFrom) + "起"
 }
 
 // ToRemind lists the households that the caller looks after and that have neither read the latest version of a running

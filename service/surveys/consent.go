@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -173,14 +174,14 @@ func (s *Service) notifyOfEnteredConsent(tx *gorm.DB, v *model.Survey, questions
 	}
 	change := ""
 	if v.StatusAt(s.Now()) == model.SurveyOpen {
-		change = messages.FormatInstant(v.ClosesAt) + "以前可以自己改；"
+		change = quantity.InstantWords(v.ClosesAt) + "以前可以自己改；"
 	}
 	text := fmt.Sprintf("%s替您家填了改造意愿，请您看一下\n%s，%s。%s不是您家答的，可以告诉街道。", who, door, v.Title, change)
 	return registry.SendToOwners(tx, row.PropertyID, messages.Notification{
 		Kind: messages.AnswerEntered, AboutType: "survey", AboutID: v.ID, Text: text,
 		PushText: who + "替您家填了问卷，请核对",
 		Fields: map[string]string{
-			"title": v.Title, "estate": v.AudienceLabel, "closes": messages.FormatInstant(v.ClosesAt),
+			"title": v.Title, "estate": v.AudienceLabel, "closes": quantity.InstantWords(v.ClosesAt),
 		},
 	}, s.Now())
 }

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/support/messages"
 )
 
@@ -43,7 +44,7 @@ func (s *Service) Extend(ctx context.Context, caller model.Caller, id string, cl
 		if err := checkExtension(v, closesAt, s.Now()); err != nil {
 			return nil, err
 		}
-		change := messages.FormatInstant(v.ClosesAt) + "延至" + messages.FormatInstant(closesAt) + "：" + reason
+		change := quantity.InstantWords(v.ClosesAt) + "延至" + quantity.InstantWords(closesAt) + "：" + reason
 		v.ClosesAt, v.UpdatedAt = closesAt, s.Now()
 		if err := tx.Exec(extendSurvey, v.ClosesAt, reason, v.UpdatedAt, id).Error; err != nil {
 			return nil, fmt.Errorf("extend survey %s: %w", id, err)
@@ -77,7 +78,7 @@ func readInvitation(tx *gorm.DB, v *model.Survey) (messages.Notification, error)
 		return invitation, err
 	}
 	if reason != "" {
-		invitation.Text = "请您填一份问卷：" + v.Title + "\n延长到" + messages.FormatInstant(v.ClosesAt) + "截止。原因：" + reason
+		invitation.Text = "请您填一份问卷：" + v.Title + "\n延长到" + quantity.InstantWords(v.ClosesAt) + "截止。原因：" + reason
 	}
 	return invitation, nil
 }

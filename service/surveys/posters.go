@@ -4,10 +4,10 @@ import (
 	"context"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/registry"
-	"gongdi/service/support/messages"
 )
 
 // DoorText returns the text of a survey's stairwell poster. It returns ErrNotPublished for a draft or closed survey.
@@ -17,7 +17,7 @@ func (s *Service) DoorText(v *model.Survey) (doorcode.PosterContent, error) {
 	if status := v.StatusAt(s.Now()); status != model.SurveyOpen && status != model.SurveyScheduled {
 		return w, ErrNotPublished
 	}
-	w.Lines = append(w.Lines, "填写时间："+messages.FormatInstant(v.OpensAt)+"至"+messages.FormatInstant(v.ClosesAt))
+	w.Lines = append(w.Lines, "填写时间："+quantity.InstantWords(v.OpensAt)+"至"+quantity.InstantWords(v.ClosesAt))
 	switch {
 	case v.Anonymous:
 		w.Lines = append(w.Lines, "匿名填写：用手机填的，工作人员看不到谁填过、谁填了什么；提交以后不能更改。")

@@ -193,7 +193,7 @@ func newNotification(v *model.Survey) messages.Notification {
 		Kind: "survey", AboutType: "survey", AboutID: v.ID, Text: "请您填一份问卷：" + v.Title + "\n" + closes + "截止。", Asks: true,
 		PushText: v.Title,
 		Fields: map[string]string{"title": v.Title, "estate": v.AudienceLabel,
-			"closes": messages.FormatInstant(v.ClosesAt)},
+			"closes": quantity.InstantWords(v.ClosesAt)},
 		Until: v.ClosesAt,
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/evidence"
 	"gongdi/service/support/messages"
 	"gongdi/service/voting/authority"
@@ -170,7 +171,7 @@ func (s *Service) notifyOfVoiding(tx *gorm.DB, m *model.Motion, voided model.Voi
 	n := messages.Notification{Kind: "ballot_voided", AboutType: "motion", AboutID: m.ID, PushText: "您家的票有变动，请看一看",
 		Text: "您家的票记录出了问题，已经作废：" + m.Title + "\n投票已经截止。如果延长时间，首页会显示，到时请重新投。"}
 	if n.Asks = voided.VoidedAt.Before(m.ClosesAt); n.Asks {
-		n.Text = "您家的票记录出了问题，已经作废，请重新投一次：" + m.Title + "\n" + messages.FormatInstant(m.ClosesAt) + "截止。"
+		n.Text = "您家的票记录出了问题，已经作废，请重新投一次：" + m.Title + "\n" + quantity.InstantWords(m.ClosesAt) + "截止。"
 	}
 	n.Text += "理由：" + voided.Reason
 	return messages.Send(tx, owners, n, voided.VoidedAt)

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/notices"
-	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 
@@ -23,6 +23,6 @@ func checkTextClose(m *model.Motion, now time.Time, f *Preflight) {
 	f.TextClose = notices.FindOtherClose(strings.Join(texts, "\n"), opens, m.ClosesAt)
 	if f.TextClose != nil {
 		f.Warnings = append(f.Warnings, motion.NewRemark(notices.DeadlineDiffers,
-			"文中的期限写着“%s”，所填的截止时间却是%s。两个期限都会印在公告上", f.TextClose.Quote, messages.FormatInstant(m.ClosesAt)))
+			"文中的期限写着“%s”，所填的截止时间却是%s。两个期限都会印在公告上", f.TextClose.Quote, quantity.InstantWords(m.ClosesAt)))
 	}
 }

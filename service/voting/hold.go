@@ -13,6 +13,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/support/access"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
@@ -201,7 +202,7 @@ func (s *Service) Resume(ctx context.Context, caller model.Caller, id, reason st
 func (s *Service) notifyOfDecision(tx *gorm.DB, m *model.Motion, decision, reason string) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = decision + "，请看您家的票在不在"
-	n.Text = n.PushText + "：" + m.Title + "\n不在的请投一次，" + messages.FormatInstant(m.ClosesAt) + "截止。理由：" + reason
+	n.Text = n.PushText + "：" + m.Title + "\n不在的请投一次，" + quantity.InstantWords(m.ClosesAt) + "截止。理由：" + reason
 	if !s.Now().Before(m.ClosesAt) {
 		n = messages.Notification{Kind: "motion_resumed", AboutType: "motion", AboutID: m.ID, PushText: "投票不再延长"}
 		n.Text = n.PushText + "，按已经收到的票计算：" + m.Title + "\n理由：" + reason

@@ -10,9 +10,9 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 
@@ -101,7 +101,7 @@ func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 func (s *Service) notifyOfExtension(tx *gorm.DB, m *model.Motion) error {
 	n := newReminder(m, model.RemindOpened)
 	n.PushText = "时间延长了，您家还没有回答"
-	n.Text = n.PushText + "：" + m.Title + "\n延长到" + messages.FormatInstant(m.ClosesAt) + "截止。"
+	n.Text = n.PushText + "：" + m.Title + "\n延长到" + quantity.InstantWords(m.ClosesAt) + "截止。"
 	_, err := s.notifyResidents(tx, m, model.RemindOpened, true, n, s.Now())
 	return err
 }

@@ -10,6 +10,7 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
@@ -87,7 +88,7 @@ func (s *Service) notifyOfMatters(tx *gorm.DB, m *model.Motion, matters way.Matt
 		n.PushText = "意愿征询还有事项没办完，不能出结果"
 	}
 	n.Text = fmt.Sprintf("“%s”还不能出结果：%s。请在%s前到它的页面办完，否则结果推迟一周。", m.Title, matters.Describe(),
-		messages.FormatInstant(m.CountUntil))
+		quantity.InstantWords(m.CountUntil))
 	return s.notifyOffice(tx, m, n)
 }
 

@@ -16,7 +16,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
 	"gongdi/service/registry/rollquestion"
-	"gongdi/service/support/messages"
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -147,7 +146,7 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	}
 	if m.CheckUntil != nil && m.CheckUntil.After(now) {
 		f.Warnings = append(f.Warnings, motion.NewRemark("roll_check_running",
-			"名册核对到%s才结束；现在发布，名册随即固定，之后的意见只能按名册更正办理", messages.FormatInstant(*m.CheckUntil)))
+			"名册核对到%s才结束；现在发布，名册随即固定，之后的意见只能按名册更正办理", quantity.InstantWords(*m.CheckUntil)))
 	}
 	var open int
 	if err := tx.Raw(reportsOpen, m.ID).Scan(&open).Error; err != nil {

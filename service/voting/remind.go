@@ -266,8 +266,8 @@ func newReminder(m *model.Motion, kind model.ReminderKind) messages.Notification
 	n := messages.Notification{
 		Kind: "motion_" + string(kind), AboutType: "motion", AboutID: m.ID, Until: m.ClosesAt,
 		Fields: map[string]string{
-			"title": m.Title, "estate": m.ScopeLabel, "opens": messages.FormatInstant(m.OpensAt),
-			"closes": messages.FormatInstant(m.ClosesAt),
+			"title": m.Title, "estate": m.ScopeLabel, "opens": quantity.InstantWords(m.OpensAt),
+			"closes": quantity.InstantWords(m.ClosesAt),
 		},
 	}
 	n.Asks = true
@@ -283,7 +283,7 @@ func newReminder(m *model.Motion, kind model.ReminderKind) messages.Notification
 	}
 	n.Text = n.PushText + "：" + m.Title
 	if n.Asks {
-		n.Text += "\n" + messages.FormatInstant(m.ClosesAt) + "截止。"
+		n.Text += "\n" + quantity.InstantWords(m.ClosesAt) + "截止。"
 	}
 	return n
 }

@@ -7,7 +7,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
-	"gongdi/service/support/messages"
+	"gongdi/model/quantity"
 )
 
 func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T) {
@@ -38,7 +38,7 @@ func TestAnExtendedSurveyAsksTheSilentAgainAndAnEndedOneStaysEnded(t *testing.T)
 
 			h.Wait(5 * time.Minute)
 			inbox := s.Get(silent, "/api/v1/inbox").Want(200)
-			if !strings.Contains(string(inbox.Raw), messages.FormatInstant(until)+"截止。原因：返乡") ||
+			if !strings.Contains(string(inbox.Raw), quantity.InstantWords(until)+"截止。原因：返乡") ||
 				inbox.At("items", 0, "asks") != true {
 				t.Errorf("after the former close: %s", inbox.Raw)
 			}

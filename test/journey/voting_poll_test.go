@@ -10,8 +10,8 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/evidence/evidencetest"
-	"gongdi/service/support/messages"
 )
 
 const pollEstate = "临江里"
@@ -138,7 +138,7 @@ func TestAPollThatMissedItsQuorumIsExtended(t *testing.T) {
 
 		until := d.hour(48 + 18)
 		d.wantText(d.extendPoll(community, until).Want(200).Text("status"), "open")
-		d.Get(silent, "/api/v1/inbox").Want(200).Has("延长到" + messages.FormatInstant(until))
+		d.Get(silent, "/api/v1/inbox").Want(200).Has("延长到" + quantity.InstantWords(until))
 		d.Get(answered, "/api/v1/inbox").Want(200).Lacks("延长")
 		d.Get(silent, "/api/v1/me/home").Want(200).Has(`"code":"vote"`)
 		d.Put(silent, strings.Replace(d.ballotPath(23), "/staff", "", 1), object{"choice": "agree"}).Want(200)

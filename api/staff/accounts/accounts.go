@@ -28,10 +28,8 @@ type accountPath struct {
 
 func (h *handlers) registerAccounts(a *api.API) {
 	const tag = "账号"
-	create := staff.PostRoute("/accounts", tag, "create an account, whose password must be changed at the first login",
-		model.ManageAccounts)
-	create.Status = http.StatusCreated
-	api.Handle(a, create, h.createAccount)
+	api.Handle(a, staff.CreateRoute("/accounts", tag,
+		"create an account, whose password must be changed at the first login", model.ManageAccounts), h.createAccount)
 	api.Handle(a, staff.GetRoute("/accounts", tag, "accounts of one's area", model.ManageAccounts), h.listAccounts)
 	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)), h.showAccount)
 	api.Handle(a, h.onAccount(staff.NewRoute(http.MethodPatch, "/accounts/{id}", tag,
@@ -48,8 +46,8 @@ func (h *handlers) registerAccounts(a *api.API) {
 		"activate an account that another administrator created or reset", model.ManageAccounts)), h.confirmAccount)
 	api.Handle(a, staff.GetRoute("/areas", tag, "list the streets and communities of the caller's area",
 		model.ReadAreas), h.listAreas)
-	call := api.On(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/areas/{code}/telephone", tag,
-		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)),
+	call := api.On(staff.PutRoute("/areas/{code}/telephone", tag,
+		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry),
 		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
 			return h.Identity.FindArea(ctx, caller, param("code"))
 		})

@@ -14,19 +14,19 @@ import (
 
 func (h *handlers) registerCounty(a *api.API) {
 	const tag = "辖区"
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/areas", tag, "add a street or a community",
-		model.ManageAreas)), h.addArea)
+	api.Handle(a, staff.CreateRoute("/areas", tag, "add a street or a community",
+		model.ManageAreas), h.addArea)
 	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area, or set its telephone and address",
 		model.ManageAreas)
 	api.Handle(a, api.On(rename, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
 		return h.Identity.FindArea(ctx, caller, param("code"))
 	}), h.renameArea)
 	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
-	api.Handle(a, staff.NewRoute(http.MethodPut, "/county", tag, "set the county's profile", model.ManageCounty),
+	api.Handle(a, staff.PutRoute("/county", tag, "set the county's profile", model.ManageCounty),
 		h.setProfile)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/county/administrator", tag,
+	api.Handle(a, staff.PostRoute("/county/administrator", tag,
 		"become the county's administrator, if the county has none and has only one street",
-		model.ManageAccounts)), h.adoptCounty)
+		model.ManageAccounts), h.adoptCounty)
 }
 
 func (h *handlers) addArea(ctx context.Context, in *struct {

@@ -2,7 +2,6 @@ package accounts
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -15,10 +14,8 @@ func (h *handlers) dataRequests(a *api.API) {
 	const tag = "信息更正"
 	api.Handle(a, staff.GetRoute("/data-requests", tag, "list residents' requests to correct their homes' data",
 		model.EditRegistry), h.listRequests)
-	answer := h.onRequest(staff.PostRoute("/data-requests/{id}/answer", tag,
-		"answer a correction request: corrected, or refused with a reason", model.EditRegistry))
-	answer.Status = http.StatusNoContent
-	api.Handle(a, answer, h.answerRequest)
+	api.Handle(a, h.onRequest(staff.PostRoute("/data-requests/{id}/answer", tag,
+		"answer a correction request: corrected, or refused with a reason", model.EditRegistry)), h.answerRequest)
 	api.Handle(a, h.onRequest(staff.GetRoute("/data-requests/{id}/files/{file_id}", tag,
 		"a file attached to a correction request", model.EditRegistry)), h.requestPaper)
 }

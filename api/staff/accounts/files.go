@@ -1,8 +1,6 @@
 package accounts
 
 import (
-	"net/http"
-
 	"gongdi/api"
 	"gongdi/api/body/accountbody"
 	"gongdi/api/staff"
@@ -10,8 +8,9 @@ import (
 )
 
 func (h *handlers) registerFiles(a *api.API) {
-	upload := staff.PostRoute("/files", "文件", "upload a picture or a PDF, whose id other requests take", model.UploadFiles)
-	upload.Status, upload.MaxBody = http.StatusCreated, api.LargestUpload
+	upload := staff.CreateRoute("/files", "文件", "upload a picture or a PDF, whose id other requests take",
+		model.UploadFiles)
+	upload.MaxBody = api.LargestUpload
 	uploads := accountbody.Uploads{Files: h.Files}
 	upload.Check = uploads.CheckAllowed
 	api.Handle(a, upload, uploads.Store)

@@ -2,7 +2,6 @@ package accounts
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -48,8 +47,7 @@ func (h *handlers) registerSessions(a *api.API) {
 	api.Handle(a, beforePasswordChange(staff.GetRoute("/session", tag, "the caller's account",
 		model.ReadOwnAccount)), h.showMe)
 	api.Handle(a, beforePasswordChange(staff.DeleteRoute("/session", tag, "log out", model.ReadOwnAccount)), desk.LogOut)
-	change := staff.NewRoute(http.MethodPut, "/password", tag, "change the caller's password", model.ReadOwnAccount)
-	change.Status = http.StatusNoContent
+	change := staff.PutRoute("/password", tag, "change the caller's password", model.ReadOwnAccount)
 	api.Handle(a, beforePasswordChange(change), h.changePassword)
 	api.Handle(a, staff.GetRoute("/sessions", tag, "list the caller's sessions", model.ReadOwnAccount), desk.List)
 	api.Handle(a, staff.DeleteRoute("/sessions/{id}", tag, "end one of the caller's sessions",

@@ -2,7 +2,6 @@ package accounts
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -17,7 +16,6 @@ func (h *handlers) registerTOTP(a *api.API) {
 	api.Handle(a, beforePasswordChange(staff.PostRoute("/totp/confirm", tag,
 		"turn on two-factor login; returns the recovery codes, once", model.ReadOwnAccount)), h.confirmTOTP)
 	drop := staff.PostRoute("/totp/drop", tag, "turn off the caller's two-factor login", model.ReadOwnAccount)
-	drop.Status = http.StatusNoContent
 	api.Handle(a, drop, h.dropTOTP)
 }
 

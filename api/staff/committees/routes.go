@@ -46,8 +46,8 @@ func Register(a *api.API, s Services) {
 		"the papers for filing an elected committee, A4"), h.printFiling)
 	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the street's rules on committees: deadlines, terms and sizes",
 		model.RecordManagement), h.showRules)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/committee-rules", tag,
-		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules)), h.setRules)
+	api.Handle(a, staff.PutRoute("/committee-rules", tag,
+		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules), h.setRules)
 }
 
 // onEstate returns a route below /estates/{id} that loads the estate, which must be in the caller's area. It also

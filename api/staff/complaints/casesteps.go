@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/casebody"
@@ -37,10 +36,8 @@ func (h *handlers) caseSteps(a *api.API) {
 		model.MarkDangers)), h.markDanger)
 	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/lift-danger", tag,
 		"clear a case's danger mark, with a reason", model.ConductCases)), h.clearDanger)
-	note := h.onComplaint(staff.PostRoute("/complaints/{id}/notes", tag, "add a supervision note to a case",
-		model.ConductCases))
-	note.Status = http.StatusNoContent
-	api.Handle(a, note, h.superviseCase)
+	api.Handle(a, h.onComplaint(staff.PostRoute("/complaints/{id}/notes", tag, "add a supervision note to a case",
+		model.ConductCases)), h.superviseCase)
 	api.Handle(a, staff.PostRoute("/complaint-assignments", tag, "assign several cases at once", model.ConductCases),
 		h.assignAll)
 }

@@ -2,7 +2,6 @@ package complaints
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -17,8 +16,7 @@ import (
 
 func (h *handlers) registerComplaints(a *api.API) {
 	const tag = "诉求"
-	file := staff.PostRoute("/complaints", tag, "file a case for somebody who calls or walks in", model.FileComplaints)
-	file.Status = http.StatusCreated
+	file := staff.CreateRoute("/complaints", tag, "file a case for somebody who calls or walks in", model.FileComplaints)
 	api.Handle(a, file, h.fileComplaint)
 	api.Handle(a, staff.GetRoute("/complaints", tag, "list and search cases", model.ReadComplaints), h.listComplaints)
 	api.Handle(a, staff.GetRoute("/complaint-alerts", tag,

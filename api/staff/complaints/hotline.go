@@ -19,9 +19,9 @@ const largestTickets = 8 << 20
 
 func (h *handlers) registerHotline(a *api.API) {
 	const tag = "诉求"
-	load := staff.PostRoute("/complaint-imports", tag,
+	load := staff.CreateRoute("/complaint-imports", tag,
 		"import the 12345 hotline's workbook, each ticket once; 200 for a dry run", model.ConductCases)
-	load.Status, load.MaxBody = http.StatusCreated, largestTickets
+	load.MaxBody = largestTickets
 	api.Handle(a, load, h.importTickets)
 	api.Handle(a, staff.GetRoute("/complaints.xlsx", tag,
 		"the list of cases as a workbook, with 12345 ticket numbers and answers", model.ConductCases), h.exportComplaints)

@@ -3,7 +3,6 @@ package complaints
 import (
 	"context"
 	"io"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -20,33 +19,31 @@ func (h *handlers) registerRouting(a *api.API) {
 	api.Handle(a, staff.GetRoute("/departments", tag,
 		"list the departments that handle cases; administrators do not get their contacts",
 		model.ReadDepartments), h.listDepartments)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/departments/{code}", tag,
-		"add a department, or change one from today on", model.SetRouting)), h.setDepartment)
+	api.Handle(a, staff.PutRoute("/departments/{code}", tag,
+		"add a department, or change one from today on", model.SetRouting), h.setDepartment)
 	api.Handle(a, staff.DeleteRoute("/departments/{code}", tag, "retire a department that has no open case",
 		model.SetRouting), h.retireDepartment)
 	api.Handle(a, staff.GetRoute("/complaint-categories", tag,
 		"list the categories of cases, with the responsible department and its duty", model.ReadRouting), h.listCategories)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/complaint-categories/{code}", tag,
-		"set a category's department and deadlines, from today on", model.SetRouting)), h.setCategory)
+	api.Handle(a, staff.PutRoute("/complaint-categories/{code}", tag,
+		"set a category's department and deadlines, from today on", model.SetRouting), h.setCategory)
 	api.Handle(a, staff.GetRoute("/emergency-numbers", tag,
 		"the emergency numbers shown to a resident who reports a danger", model.SetRouting), h.listNumbers)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/emergency-numbers", tag,
-		"set the emergency numbers, such as the gas company's", model.SetRouting)), h.setNumber)
+	api.Handle(a, staff.PutRoute("/emergency-numbers", tag,
+		"set the emergency numbers, such as the gas company's", model.SetRouting), h.setNumber)
 	api.Handle(a, staff.GetRoute("/complaint-statistics", tag,
 		"case statistics, with the same filters as the list of cases", model.ReadCaseFigures), h.caseFigures)
 	api.Handle(a, staff.GetRoute("/complaint-statistics.xlsx", tag, "case statistics as a workbook",
 		model.ReadCaseFigures), h.caseFiguresSheet)
 	api.Handle(a, staff.GetRoute("/complaint-statistics/proposals", tag,
 		"how often clerks changed the proposed category, from what to what", model.ReadCaseFigures), h.countProposals)
-	mediate := h.onComplaint(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations", tag,
-		"record a mediation", model.MediateCases)))
-	mediate.Status = http.StatusCreated
-	api.Handle(a, mediate, h.recordMediation)
+	api.Handle(a, h.onComplaint(staff.CreateRoute("/complaints/{id}/mediations", tag, "record a mediation",
+		model.MediateCases)), h.recordMediation)
 	api.Handle(a, h.onComplaint(staff.GetRoute("/complaints/{id}/mediations", tag, "the mediations of a case",
 		model.MediateCases)), h.listMediations)
 	api.HandleOn(a,
-		h.onMediation(staff.WithStatusNoContent(staff.PostRoute("/complaints/{id}/mediations/{mediation_id}/follow-up",
-			tag, "record whether a mediation agreement is kept", model.MediateCases))), h.followUp)
+		h.onMediation(staff.PostRoute("/complaints/{id}/mediations/{mediation_id}/follow-up",
+			tag, "record whether a mediation agreement is kept", model.MediateCases)), h.followUp)
 	api.HandleOn(a, h.onMediation(staff.GetRoute("/complaints/{id}/mediations/{mediation_id}/agreement.pdf", tag,
 		"the mediation agreement, to be signed", model.MediateCases)), h.printAgreement)
 }

@@ -20,16 +20,15 @@ func Register(a *api.API, s Services) {
 		path = "/" + path + "/{id}/corrections"
 		show := staff.GetRoute(path, "更正", "the fields that can be corrected, and earlier corrections", right)
 		api.HandleOn(a, api.On(show, api.ByID(h.findRecord)), h.showRecord)
-		correct := staff.WithStatusNoContent(staff.PostRoute(path, "更正",
-			"correct a record, or withdraw it where that is allowed, with a reason", right))
+		correct := staff.PostRoute(path, "更正",
+			"correct a record, or withdraw it where that is allowed, with a reason", right)
 		api.Handle(a, api.On(correct, api.ByID(h.findRecord)), h.correctRecord)
 		return h
 	}
 	addWithFiles := func(path, table string, right model.Right, open corrections.Opener) {
 		h := add(path, table, right, open)
-		file := staff.GetRoute("/"+path+"/{id}/corrections/files/{file_id}", "更正",
-			"a file of the record, also one that a correction removed", right)
-		api.HandleOn(a, api.On(file, api.ByID(h.findRecord)), h.showRecordFile)
+		api.HandleOn(a, api.On(staff.GetRoute("/"+path+"/{id}/corrections/files/{file_id}", "更正",
+			"a file of the record, also one that a correction removed", right), api.ByID(h.findRecord)), h.showRecordFile)
 	}
 	addWithFiles("complaints", "complaints", model.FileComplaints, s.Complaints.CaseRecord)
 	addWithFiles("complaint-steps", "complaint_steps", model.ReadComplaints, s.Complaints.StepRecord)

@@ -17,9 +17,8 @@ type counterDenial struct {
 type receipt = api.Body[doubts.DoubtState]
 
 func (h *handlers) registerDenials(a *api.API) {
-	deny := staff.PostRoute("/properties/{id}/entries/{entry_id}/denial", tag, "record that an owner denies an entry",
-		right)
-	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, deny), h.denyEntry)
+	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, staff.PostRoute("/properties/{id}/entries/{entry_id}/denial", tag,
+		"record that an owner denies an entry", right)), h.denyEntry)
 	list := staff.GetRoute("/properties/{id}/entries", tag, "list everything that staff entered in a home's name", right)
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, list), h.listEntries)
 }

@@ -41,10 +41,9 @@ func Register(a *api.API, s Services) {
 	api.HandleOn(a, api.On(staff.GetRoute("/doubts/{id}/scans/{file_id}", tag, "a scan of an act in doubt; logged",
 		right), byID),
 		h.showScan)
-	uphold := staff.PostRoute("/motions/{id}/uphold", tag,
+	api.Handle(a, api.On(staff.PostRoute("/motions/{id}/uphold", tag,
 		"uphold a decision that struck ballots would overturn; the reason is public, and a second person confirms",
-		model.AnnulDecisions)
-	api.Handle(a, api.On(uphold, api.ByID(h.Doubts.Voting.FindForStaff)), h.uphold)
+		model.AnnulDecisions), api.ByID(h.Doubts.Voting.FindForStaff)), h.uphold)
 	h.registerDenials(a)
 }
 

@@ -22,10 +22,10 @@ import (
 const largestBankList = 8 << 20
 
 func (h *handlers) bankLists(a *api.API) {
-	load := staff.WithStatusCreated(staff.PostRoute("/bank-lists", fundsTag,
+	load := staff.CreateRoute("/bank-lists", fundsTag,
 		"read a bank's statement list (.xlsx, .xls, .et, .csv) and propose to which pledges its rows belong; "+
 			"200 for a dry run",
-		model.EnterFunds))
+		model.EnterFunds)
 	load.MaxBody = largestBankList
 	api.Handle(a, load, h.loadBankList)
 	api.HandleOn(a, h.onBankList(staff.GetRoute("/bank-lists/{id}", fundsTag,

@@ -2,7 +2,6 @@ package funds
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -19,14 +18,12 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 		h.listAskedHomes)
 	api.HandleOn(a, h.onCollection(staff.GetRoute, "/slips.pdf",
 		"a payment slip for each home that has yet to pay, A4; logged"), h.writeSlips)
-	api.HandleOn(a, h.onCollection(putRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
+	api.HandleOn(a, h.onCollection(staff.PutRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
 		h.correctAmount)
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/area-reviews",
 		"recompute or keep the amounts of homes whose area was corrected"), h.reviewAreas)
-	receive := h.onCollection(staff.PostRoute, "/homes/{property_id}/receipts",
-		"enter a home's payment, with or without a pledge; another person books it")
-	receive.Status = http.StatusCreated
-	api.HandleOn(a, receive, h.receiveForHome)
+	api.HandleOn(a, h.onCollection(staff.CreateRoute, "/homes/{property_id}/receipts",
+		"enter a home's payment, with or without a pledge; another person books it"), h.receiveForHome)
 }
 
 // AskedHomesQuery holds the parameters that filter the homes of a collection (筹资).

@@ -14,15 +14,14 @@ import (
 )
 
 func (h *handlers) registerCollections(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/collections", fundsTag, "draft a collection",
-		model.EnterFunds)), h.createCollection)
+	api.Handle(a, staff.CreateRoute("/collections", fundsTag, "draft a collection",
+		model.EnterFunds), h.createCollection)
 	api.Handle(a, staff.GetRoute("/collections", fundsTag, "list collections, each with the fraction that is paid",
 		model.ReadOverview), h.listCollections)
 	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview"),
 		h.showCollection)
-	api.HandleOn(a, h.onCollection(putRoute, "", "replace a draft"), h.editCollection)
+	api.HandleOn(a, h.onCollection(staff.PutRoute, "", "replace a draft"), h.editCollection)
 	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
-	discard.Status = http.StatusNoContent
 	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *IDPath) (*struct{}, error) {
 		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
@@ -59,10 +58,6 @@ func (h *handlers) extendCollection(ctx context.Context, c *model.Collection, in
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, model.CollectionOpen,
 		h.Collections.ExtendCollection(ctx, api.Caller(ctx), c, in.Body.DueOn, in.Body.Reason))
-}
-
-func putRoute(path, tag, name string, right model.Right) api.Route {
-	return staff.NewRoute(http.MethodPut, path, tag, name, right)
 }
 
 func (h *handlers) onCollection(newRoute func(path, tag, name string, right model.Right) api.Route,

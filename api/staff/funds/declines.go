@@ -2,17 +2,16 @@ package funds
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
 )
 
 func (h *handlers) registerNotedDeclines(a *api.API) {
-	note := putRoute("/noted-declines", fundsTag,
+	note := staff.PutRoute("/noted-declines", fundsTag,
 		"record that an owner declined a collection or her lift share, or remove that record", model.EnterFunds)
-	note.Status = http.StatusNoContent
 	api.Handle(a, note, h.noteDecline)
 }
 

@@ -2,7 +2,6 @@ package funds
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
@@ -16,8 +15,8 @@ import (
 const fundsTag = "资金"
 
 func (h *handlers) registerFunds(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/pledges", fundsTag,
-		"enter a pledge that was made to the office", model.EnterFunds)), h.enterPledge)
+	api.Handle(a, staff.CreateRoute("/pledges", fundsTag,
+		"enter a pledge that was made to the office", model.EnterFunds), h.enterPledge)
 	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "list the pledges to a lift or an estate, with the money received",
 		model.ReadFunds), h.listPledges)
 	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)), h.showPledge)
@@ -25,12 +24,12 @@ func (h *handlers) registerFunds(a *api.API) {
 		"confirm a pledge after checking with its contributor", model.EnterFunds)), h.confirmPledge)
 	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag,
 		"withdraw a pledge on its contributor's behalf", model.EnterFunds)), h.withdrawPledge)
-	api.HandleOn(a, h.onPledge(staff.NewRoute(http.MethodPut, "/pledges/{id}/ground", fundsTag,
+	api.HandleOn(a, h.onPledge(staff.PutRoute("/pledges/{id}/ground", fundsTag,
 		"record the policy's ground for a contribution of the treasury", model.EnterFunds)), h.groundPledge)
-	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/receipts", fundsTag,
-		"enter money received; another person books it", model.EnterFunds))), h.enterReceipt)
-	api.HandleOn(a, h.onPledge(staff.WithStatusCreated(staff.PostRoute("/pledges/{id}/refunds", fundsTag,
-		"enter a refund; another person books it", model.EnterFunds))), h.enterRefund)
+	api.HandleOn(a, h.onPledge(staff.CreateRoute("/pledges/{id}/receipts", fundsTag,
+		"enter money received; another person books it", model.EnterFunds)), h.enterReceipt)
+	api.HandleOn(a, h.onPledge(staff.CreateRoute("/pledges/{id}/refunds", fundsTag,
+		"enter a refund; another person books it", model.EnterFunds)), h.enterRefund)
 	api.Handle(a, h.onPledge(staff.GetRoute("/pledges/{id}/receipts", fundsTag, "the vouchers of a pledge",
 		model.ReadFunds)),
 		h.listVouchers)
@@ -38,9 +37,8 @@ func (h *handlers) registerFunds(a *api.API) {
 	home := api.ByID(h.Funds.HomeArea)
 	show := staff.GetRoute(fund, fundsTag, "a home's maintenance fund balance", model.ReadFunds)
 	api.Handle(a, api.On(show, home), h.showBalance)
-	put := staff.NewRoute(http.MethodPut, fund, fundsTag, "record a home's maintenance fund balance",
-		model.EnterFunds)
-	api.HandleOn(a, api.On(put, home), h.recordBalance)
+	api.HandleOn(a, api.On(staff.PutRoute(fund, fundsTag, "record a home's maintenance fund balance", model.EnterFunds),
+		home), h.recordBalance)
 	api.Handle(a, staff.GetRoute("/maintenance-funds", fundsTag,
 		"list the maintenance fund balances of the homes of a lift or an estate", model.ReadFunds), h.listBalances)
 	h.registerRaises(a)

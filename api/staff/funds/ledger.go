@@ -15,8 +15,8 @@ import (
 )
 
 func (h *handlers) registerVouchers(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/expenses", fundsTag,
-		"enter an expense; another person books it", model.EnterFunds)), h.enterExpense)
+	api.Handle(a, staff.CreateRoute("/expenses", fundsTag,
+		"enter an expense; another person books it", model.EnterFunds), h.enterExpense)
 	api.Handle(a, staff.GetRoute("/receipts", fundsTag, "vouchers that wait for their check", model.ReadFunds),
 		h.waitingVouchers)
 	api.HandleOn(a, h.onVoucher(staff.GetRoute("/receipts/{id}", fundsTag, "a voucher", model.ReadFunds)), h.showVoucher)

@@ -2,7 +2,6 @@ package funds
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -18,16 +17,15 @@ func (h *handlers) registerPayAccounts(a *api.API) {
 		"the bank account that households pay into, and the due date",
 		model.ReadFunds),
 		h.showPayAccount)
-	api.Handle(a, staff.NewRoute(http.MethodPut, "/ledger/account", fundsTag,
+	api.Handle(a, staff.PutRoute("/ledger/account", fundsTag,
 		"set the bank account that households pay into, and the due date; another person confirms it", model.EnterFunds),
 		h.namePayAccount)
 	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "list the bank accounts that await another person's check",
 		model.ReadFunds),
 		h.listWaitingAccounts)
-	confirm := api.On(staff.PostRoute("/ledger/accounts/{id}/confirm", fundsTag,
+	api.HandleOn(a, api.On(staff.PostRoute("/ledger/accounts/{id}/confirm", fundsTag,
 		"confirm a bank account that another person entered, and notify those who have pledged", model.CheckFunds),
-		api.ByID(h.Funds.FindWaitingAccount))
-	api.HandleOn(a, confirm, h.confirmPayAccount)
+		api.ByID(h.Funds.FindWaitingAccount)), h.confirmPayAccount)
 }
 
 type payAccountBody struct {

@@ -12,10 +12,9 @@ import (
 )
 
 func (h *handlers) registerRaises(a *api.API) {
-	enter := staff.WithStatusCreated(staff.PostRoute("/properties/{id}/maintenance-fund/raises", fundsTag,
+	api.Handle(a, api.On(staff.CreateRoute("/properties/{id}/maintenance-fund/raises", fundsTag,
 		"enter a payment that refills a home's maintenance fund after the special vote; another person books it",
-		model.EnterFunds))
-	api.Handle(a, api.On(enter, api.ByID(h.Funds.HomeArea)), h.enterRaise)
+		model.EnterFunds), api.ByID(h.Funds.HomeArea)), h.enterRaise)
 	const one = "/fund-raises/{id}"
 	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "a payment that refills a maintenance fund", model.ReadFunds)),
 		func(ctx context.Context, raise *model.FundRaise, _ *IDPath) (*api.Body[RaiseBody], error) {

@@ -3,7 +3,6 @@ package funds
 import (
 	"context"
 	"errors"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -27,11 +26,11 @@ func (h *handlers) registerSettlements(a *api.API) {
 		h.listSettlements)
 	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/settlement-preview", fundsTag,
 		"preview a settlement", model.ReadFunds), plan), h.previewSettlement)
-	api.Handle(a, api.On(staff.WithStatusCreated(staff.PostRoute(all, fundsTag,
-		"compute a settlement for a second person to confirm", model.EnterFunds)), plan), h.proposeSettlement)
+	api.Handle(a, api.On(staff.CreateRoute(all, fundsTag,
+		"compute a settlement for a second person to confirm", model.EnterFunds), plan), h.proposeSettlement)
 	api.HandleOn(a, api.On(staff.PostRoute(one+"/confirm", fundsTag, "put another person's settlement into effect",
 		model.CheckFunds), settlement), h.confirmSettlement)
-	api.HandleOn(a, api.On(staff.NewRoute(http.MethodDelete, one, fundsTag, "discard a settlement that is not confirmed",
+	api.HandleOn(a, api.On(staff.DeleteRoute(one, fundsTag, "discard a settlement that is not confirmed",
 		model.EnterFunds), settlement), h.dropSettlement)
 	api.HandleOn(a, api.On(staff.GetRoute(one+"/sheet.pdf", fundsTag, "a settlement for the stairwell, A4; logged",
 		model.ReadFunds), settlement), h.printSettlement)

@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -17,7 +16,7 @@ func (h *handlers) registerJoining(a *api.API) {
 		"compute what homes that join later pay, and what the others get back", model.ReadLifts)), h.buyIn)
 	api.Handle(a, h.onLift(staff.PostRoute(path, tag, "propose the revision that lets homes join", model.PlanLifts)),
 		h.join)
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, path, tag,
+	api.Handle(a, h.onLift(staff.DeleteRoute(path, tag,
 		"propose a revision that cancels a buy-in which is not fully signed", model.PlanLifts)), h.cancelJoining)
 }
 

@@ -16,9 +16,8 @@ import (
 // be signed, and export the table of what each home pays.
 func (h *handlers) liftPapers(a *api.API) {
 	const tag = "加装电梯"
-	scan := h.onLift(staff.GetRoute("/lift-plans/{id}/signatures/{signature_id}/scans/{file_id}", tag,
-		"a scan of a signed paper", model.SignLifts))
-	api.Handle(a, scan, h.liftScan)
+	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/signatures/{signature_id}/scans/{file_id}", tag,
+		"a scan of a signed paper", model.SignLifts)), h.liftScan)
 	for _, sheet := range []struct {
 		path  string
 		print func(io.Writer, document.LiftPaper) error

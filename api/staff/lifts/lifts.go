@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -18,37 +17,34 @@ func (h *handlers) registerLifts(a *api.API) {
 	const tag = "加装电梯"
 	api.Handle(a, staff.PostRoute("/lift-plans/preview", tag, "compute the shares of a lift plan; nothing is stored",
 		model.PlanLifts), h.previewLift)
-	create := staff.PostRoute("/lift-plans", tag, "propose a lift plan to a stairwell", model.PlanLifts)
-	create.Status = http.StatusCreated
+	create := staff.CreateRoute("/lift-plans", tag, "propose a lift plan to a stairwell", model.PlanLifts)
 	api.Handle(a, create, h.createLift)
 	api.Handle(a, staff.GetRoute("/lift-plans", tag, "list the lift plans of one's area", model.ReadLifts), h.listLifts)
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}", tag, "a lift plan with every home's share",
 		model.ReadLifts)),
 		h.showLift)
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}", tag,
+	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}", tag,
 		"edit a lift plan's text, or replace it by a new version, which needs new signatures unless homes only join; "+
 			"one that is signed, voted on or paid for waits for another person", model.PlanLifts)), h.reviseLift)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/revision/confirm", tag,
 		"confirm another person's revision, which becomes the next version", model.PlanLifts)), h.confirmLiftRevision)
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/revision", tag,
+	api.Handle(a, h.onLift(staff.DeleteRoute("/lift-plans/{id}/revision", tag,
 		"discard the proposed revision", model.PlanLifts)), h.dropLiftRevision)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/withdraw", tag,
 		"withdraw a lift plan; once money has come in, a second person must request it too",
 		model.PlanLifts)), h.withdrawLift)
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodDelete, "/lift-plans/{id}/withdrawal", tag,
+	api.Handle(a, h.onLift(staff.DeleteRoute("/lift-plans/{id}/withdrawal", tag,
 		"discard a withdrawal that waits for a second person", model.PlanLifts)),
 		func(ctx context.Context, in *LiftPath) (*api.Nothing, error) {
 			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
 		})
-	api.Handle(a, h.onLift(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/motion", tag,
+	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}/motion", tag,
 		"link an owners' vote to this version", model.PlanLifts)), h.linkMotion)
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/drawings/{file_id}", tag,
 		"a drawing of any version, or of the proposed one", model.ReadLifts)), h.showDrawing)
 	h.registerJoining(a)
-	hear := staff.PostRoute("/lift-plans/{id}/hearings", tag, "record the hearing of an affected neighbour",
-		model.PlanLifts)
-	hear.Status = http.StatusCreated
-	api.Handle(a, h.onLift(hear), h.hearLift)
+	api.Handle(a, h.onLift(staff.CreateRoute("/lift-plans/{id}/hearings", tag,
+		"record the hearing of an affected neighbour", model.PlanLifts)), h.hearLift)
 	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that ask for a lift, the newest first",
 		model.ReadLifts),
 		h.listCampaigns)

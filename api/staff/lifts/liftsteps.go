@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/liftbody"
@@ -14,13 +13,11 @@ import (
 
 func (h *handlers) liftSteps(a *api.API) {
 	const tag = "加装电梯"
-	walk := api.On(staff.NewRoute(http.MethodPut, "/lift-plans/{id}/steps/{step}", tag,
+	walk := api.On(staff.PutRoute("/lift-plans/{id}/steps/{step}", tag,
 		"record a step's progress; it can be completed only when its requirements are met", model.PlanLifts), h.liftStep)
 	api.Handle(a, walk, h.walkStep)
-	file := api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a file attached to a step",
-		model.ReadLifts),
-		h.liftStep)
-	api.Handle(a, file, h.stepFile)
+	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a file attached to a step",
+		model.ReadLifts), h.liftStep), h.stepFile)
 }
 
 func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.Params) (*model.LiftPlan, error) {

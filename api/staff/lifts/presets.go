@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/liftbody"
@@ -15,14 +14,13 @@ func (h *handlers) registerPresets(a *api.API) {
 	const tag = "加装电梯"
 	api.Handle(a, staff.GetRoute("/lift-presets", tag, "list the preset tables of floor coefficients, with their sources",
 		model.ReadLifts), h.listPresets)
-	add := staff.PostRoute("/lift-presets", tag, "add a preset table of floor coefficients", model.EditPresets)
-	add.Status = http.StatusCreated
+	add := staff.CreateRoute("/lift-presets", tag, "add a preset table of floor coefficients", model.EditPresets)
 	api.Handle(a, add, h.addPreset)
-	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodPut, "/lift-presets/{id}", tag,
+	api.Handle(a, h.onPreset(staff.PutRoute("/lift-presets/{id}", tag,
 		"change a preset table of floor coefficients",
 		model.EditPresets)),
 		h.changePreset)
-	api.Handle(a, h.onPreset(staff.NewRoute(http.MethodDelete, "/lift-presets/{id}", tag,
+	api.Handle(a, h.onPreset(staff.DeleteRoute("/lift-presets/{id}", tag,
 		"delete a preset table of floor coefficients", model.EditPresets)), h.dropPreset)
 }
 

@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -15,8 +14,7 @@ import (
 
 func (h *handlers) registerSheets(a *api.API) {
 	const tag, path = "加装电梯", "/lift-plans/{id}/sheets"
-	enter := staff.PostRoute(path, tag, "enter a signed sheet for all homes on it", model.SignLifts)
-	enter.Status = http.StatusCreated
+	enter := staff.CreateRoute(path, tag, "enter a signed sheet for all homes on it", model.SignLifts)
 	api.Handle(a, h.onLift(enter), h.enterSheet)
 	api.Handle(a, h.onLift(staff.PostRoute(path+"/{sheet_id}/confirm", tag,
 		"confirm a signed sheet that another person entered", model.SignLifts)), h.confirmSheet)

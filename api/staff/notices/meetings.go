@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -14,10 +13,8 @@ import (
 
 func (h *handlers) registerMeetings(a *api.API) {
 	const tag = "会议"
-	call := staff.PostRoute("/meetings", tag, "create a meeting, and draft the notice that announces it",
-		model.WriteNotices)
-	call.Status = http.StatusCreated
-	api.Handle(a, call, h.callMeeting)
+	api.Handle(a, staff.CreateRoute("/meetings", tag, "create a meeting, and draft the notice that announces it",
+		model.WriteNotices), h.callMeeting)
 	api.Handle(a, staff.GetRoute("/meetings", tag, "the meetings of one's area", model.WriteNotices), h.listMeetings)
 	api.HandleOn(a, h.onMeeting(staff.GetRoute("/meetings/{id}", tag, "a meeting, with its sign-in code",
 		model.WriteNotices)), h.showMeeting)
@@ -25,16 +22,12 @@ func (h *handlers) registerMeetings(a *api.API) {
 		model.WriteNotices)), h.cancelMeeting)
 	api.Handle(a, h.onMeeting(staff.GetRoute("/meetings/{id}/attendance", tag, "list a meeting's attendees",
 		model.WriteNotices)), h.listAttendance)
-	note := h.onMeeting(staff.PostRoute("/meetings/{id}/attendance", tag,
-		"enter the attendees who signed in on paper, with a scan of the sheet", model.WriteNotices))
-	note.Status = http.StatusNoContent
-	api.HandleOn(a, note, h.noteAttendance)
+	api.HandleOn(a, h.onMeeting(staff.PostRoute("/meetings/{id}/attendance", tag,
+		"enter the attendees who signed in on paper, with a scan of the sheet", model.WriteNotices)), h.noteAttendance)
 	api.Handle(a, h.onMeeting(staff.GetRoute("/meetings/{id}/files/{file_id}", tag,
 		"a scan of a sheet on which people signed in", model.WriteNotices)), h.meetingFile)
-	write := h.onMeeting(staff.PostRoute("/meetings/{id}/minutes", tag,
-		"record the minutes, with pictures, for the meeting's audience", model.WriteNotices))
-	write.Status = http.StatusCreated
-	api.Handle(a, write, h.writeMinutes)
+	api.Handle(a, h.onMeeting(staff.CreateRoute("/meetings/{id}/minutes", tag,
+		"record the minutes, with pictures, for the meeting's audience", model.WriteNotices)), h.writeMinutes)
 }
 
 // onMeeting extends the route with a loader for the meeting in the path, which must be in the caller's area.

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -20,17 +19,15 @@ func (h *handlers) registerMessages(a *api.API) {
 	inbox := accountbody.Inbox{Messages: h.Messages}
 	api.Handle(a, staff.GetRoute("/inbox", tag, "one's own messages, the newest first", model.ReadOwnAccount), inbox.List)
 	read := staff.PostRoute("/inbox/{id}/read", tag, "mark a message as read", model.ReadOwnAccount)
-	read.Status, read.Check = http.StatusNoContent, inbox.CheckOwner
+	read.Check = inbox.CheckOwner
 	api.Handle(a, read, inbox.MarkRead)
 	all := staff.PostRoute("/inbox/read", tag, "mark all messages as read", model.ReadOwnAccount)
-	all.Status = http.StatusNoContent
 	api.Handle(a, all, inbox.MarkAllRead)
 	api.Handle(a, staff.GetRoute("/messages/progress", tag,
 		"the progress of pushes, for the last week or for one subject", model.ManageMessages), h.pushProgress)
 	api.Handle(a, staff.GetRoute("/messages/dead", tag, "list messages whose push failed or has an unknown outcome",
 		model.ManageMessages), h.deadLetters)
 	again := staff.PostRoute("/messages/{id}/resend", tag, "push a failed message again", model.ManageMessages)
-	again.Status = http.StatusNoContent
 	api.Handle(a, again, h.resendMessage)
 	api.Handle(a, staff.PostRoute("/messages/resend", tag,
 		"push all failed messages again, except those whose outcome is unknown", model.ManageMessages), h.resendAll)

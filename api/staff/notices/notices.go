@@ -3,7 +3,6 @@ package notices
 import (
 	"context"
 	"maps"
-	"net/http"
 	"slices"
 	"time"
 
@@ -16,15 +15,13 @@ import (
 )
 
 func (h *handlers) registerNotices(a *api.API) {
-	write := staff.PostRoute("/notices", staff.NoticesTag, "draft a notice", model.WriteNotices)
-	write.Status = http.StatusCreated
-	api.Handle(a, write, h.writeNotice)
+	api.Handle(a, staff.CreateRoute("/notices", staff.NoticesTag, "draft a notice", model.WriteNotices), h.writeNotice)
 	api.Handle(a, staff.GetRoute("/notices", staff.NoticesTag, "the notices of one's area, and of the street",
 		model.ReadNotices),
 		h.listNotices)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice with its progress",
 		model.ReadNotices)), h.showNotice)
-	api.Handle(a, h.onNotice(staff.NewRoute(http.MethodPut, "/notices/{id}", staff.NoticesTag, "rewrite a draft",
+	api.Handle(a, h.onNotice(staff.PutRoute("/notices/{id}", staff.NoticesTag, "rewrite a draft",
 		model.WriteNotices)),
 		h.rewriteNotice)
 	api.Handle(a, h.onNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -18,10 +17,8 @@ func (h *handlers) registerObjections(a *api.API) {
 		"list the open objections of one's area, the most urgent first", model.WriteNotices), h.openObjections)
 	api.Handle(a, h.onNotice(staff.GetRoute("/notices/{id}/objections", staff.NoticesTag, "objections with their steps",
 		model.WriteNotices)), h.listObjections)
-	enter := h.onNotice(staff.PostRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
-		model.WriteNotices))
-	enter.Status = http.StatusCreated
-	api.Handle(a, enter, h.enterObjection)
+	api.Handle(a, h.onNotice(staff.CreateRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
+		model.WriteNotices)), h.enterObjection)
 	step := h.onNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
 		"record the next step in handling an objection", model.WriteNotices))
 	step.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {

@@ -3,7 +3,6 @@ package notices
 import (
 	"context"
 	"io"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -17,13 +16,11 @@ import (
 func (h *handlers) registerPublicity(a *api.API) {
 	api.Handle(a, staff.GetRoute("/publicity-terms", staff.NoticesTag,
 		"the minimum length of a publicity period, by subject", model.ReadNotices), h.publicityTerms)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/publicity-terms/{subject}", staff.NoticesTag,
+	api.Handle(a, staff.PutRoute("/publicity-terms/{subject}", staff.NoticesTag,
 		"set the minimum length of a publicity period, for notices drafted from now on",
-		model.SetRouting)), h.setPublicityTerm)
-	hung := h.onNotice(staff.PostRoute("/notices/{id}/postings", staff.NoticesTag,
-		"record that a notice was posted on a wall, with photos as proof", model.ReadNotices))
-	hung.Status = http.StatusCreated
-	api.HandleOn(a, hung, h.postNotice)
+		model.SetRouting), h.setPublicityTerm)
+	api.HandleOn(a, h.onNotice(staff.CreateRoute("/notices/{id}/postings", staff.NoticesTag,
+		"record that a notice was posted on a wall, with photos as proof", model.ReadNotices)), h.postNotice)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
 		"the report on a publicity period's outcome, A4", model.WriteNotices)), h.publicityStatement)
 }

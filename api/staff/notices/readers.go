@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -16,10 +15,8 @@ func (h *handlers) registerReaders(a *api.API) {
 		"list which households know of a notice; a grid worker gets their own buildings", model.ReadNotices)), h.listReaders)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/readers/units", staff.NoticesTag,
 		"count the households that have yet to be told of a notice, by stairwell", model.ReadNotices)), h.listUnitReach)
-	tell := h.onNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag,
-		"record that households were told of a notice in person", model.ReadNotices))
-	tell.Status = http.StatusNoContent
-	api.HandleOn(a, tell, h.recordToldInPerson)
+	api.HandleOn(a, h.onNotice(staff.PostRoute("/notices/{id}/readers", staff.NoticesTag,
+		"record that households were told of a notice in person", model.ReadNotices)), h.recordToldInPerson)
 }
 
 func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *struct {

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -22,14 +21,10 @@ func (h *handlers) registerContentChecks(a *api.API) {
 	api.HandleOn(a, under(staff.GetRoute("/content-checks/{id}/picture", tag, "a picture that awaits moderation",
 		model.CheckContent)),
 		h.checkedPicture)
-	pass := under(staff.PostRoute("/content-checks/{id}/pass", tag, "approve a text or picture for display",
-		model.CheckContent))
-	pass.Status = http.StatusNoContent
-	api.Handle(a, pass, h.passContent)
-	refuse := under(staff.PostRoute("/content-checks/{id}/refuse", tag,
-		"reject a text or picture, with a reason that its author sees", model.CheckContent))
-	refuse.Status = http.StatusNoContent
-	api.Handle(a, refuse, h.refuseContent)
+	api.Handle(a, under(staff.PostRoute("/content-checks/{id}/pass", tag, "approve a text or picture for display",
+		model.CheckContent)), h.passContent)
+	api.Handle(a, under(staff.PostRoute("/content-checks/{id}/refuse", tag,
+		"reject a text or picture, with a reason that its author sees", model.CheckContent)), h.refuseContent)
 }
 
 type checkBody struct {

@@ -2,7 +2,6 @@ package projects
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -19,7 +18,7 @@ func (h *handlers) registerCandidates(a *api.API) {
 		"list estates with their eligibility for renewal and what is missing", model.ReadCandidates), h.listCandidates)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/eligibility", projectTag,
 		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)), h.showEligibility)
-	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/findings", projectTag,
+	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/findings", projectTag,
 		"enter findings on an estate's eligibility; those left out are unchanged", model.EnterFindings)), h.recordFindings)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/findings/{aspect}/files/{file_id}", projectTag,
 		"a picture or paper of a finding", model.ReadCandidates)), h.findingFile)

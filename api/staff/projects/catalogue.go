@@ -2,7 +2,6 @@ package projects
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -14,9 +13,9 @@ import (
 func (h *handlers) registerCatalogue(a *api.API) {
 	api.Handle(a, staff.GetRoute("/scheme-catalogue", schemesTag,
 		"the catalogue of works that schemes may contain, by class", model.ReadSchemes), h.showCatalogue)
-	api.Handle(a, staff.NewRoute(http.MethodPut, "/scheme-catalogue/classes/{code}", schemesTag,
+	api.Handle(a, staff.PutRoute("/scheme-catalogue/classes/{code}", schemesTag,
 		"add or change a class of the catalogue", model.EditCatalogue), h.setSchemeClass)
-	api.Handle(a, staff.NewRoute(http.MethodPut, "/scheme-catalogue/contents/{code}", schemesTag,
+	api.Handle(a, staff.PutRoute("/scheme-catalogue/contents/{code}", schemesTag,
 		"add, change or retire a kind of work in the catalogue", model.EditCatalogue), h.setSchemeContent)
 }
 

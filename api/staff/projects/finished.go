@@ -2,7 +2,6 @@ package projects
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -11,7 +10,7 @@ import (
 )
 
 func (h *handlers) registerFinished(a *api.API) {
-	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/finished", projectTag,
+	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/finished", projectTag,
 		"enter an estate that was renewed earlier, as an imported row with these two days would",
 		model.EditProjects)), h.recordFinished)
 }

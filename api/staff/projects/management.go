@@ -3,7 +3,6 @@ package projects
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -18,14 +17,14 @@ func (h *handlers) registerManagements(a *api.API) {
 	const tag = "长效管理"
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
 		"an estate's long-term management and its residents' bodies", model.ReadManagements)), h.showManagement)
-	api.HandleOn(a, h.onCandidate(staff.NewRoute(http.MethodPut, "/estates/{id}/management", tag,
+	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/management", tag,
 		"settle how an estate is kept: by its residents, a company that the owners hired, "+
 			"its community or its former employer", model.RecordManagement)),
 		h.settleManagement)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag,
 		"a file on an estate's long-term management", model.ReadManagements)), h.managementFile)
-	api.HandleOn(a, h.onCandidate(staff.WithStatusCreated(staff.PostRoute("/estates/{id}/bodies", tag,
-		"record a committee or a group of residents, with its papers", model.RecordManagement))), h.setUpBody)
+	api.HandleOn(a, h.onCandidate(staff.CreateRoute("/estates/{id}/bodies", tag,
+		"record a committee or a group of residents, with its papers", model.RecordManagement)), h.setUpBody)
 	api.HandleOn(a, h.onBody(staff.PostRoute("/estates/{id}/bodies/{body_id}/end", tag,
 		"record that a residents' body has ended", model.RecordManagement)), h.endBody)
 	api.Handle(a, h.onBody(staff.GetRoute("/estates/{id}/bodies/{body_id}/files/{file_id}", tag,

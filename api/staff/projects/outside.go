@@ -14,9 +14,9 @@ import (
 )
 
 func (h *handlers) registerOutsideRecords(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/outside-records", projectTag,
+	api.Handle(a, staff.CreateRoute("/outside-records", projectTag,
 		"record a vote, survey or publicity period held without Gongdi; it is stored and reverted as an ending",
-		model.EditProjects)), h.enterRecord)
+		model.EditProjects), h.enterRecord)
 	api.Handle(a, staff.GetRoute("/outside-records/roll", projectTag,
 		"the registry's totals for an estate or stairwell, as defaults for an outside record's roll",
 		model.EditProjects), h.showRoll)

@@ -13,28 +13,28 @@ import (
 )
 
 func (h *handlers) projectReports(a *api.API) {
-	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/reports", projectTag,
-		"report the progress of the works on a day, with pictures", model.ReportProjects))), h.reportProject)
+	api.HandleOn(a, h.onProject(staff.CreateRoute("/projects/{id}/reports", projectTag,
+		"report the progress of the works on a day, with pictures", model.ReportProjects)), h.reportProject)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/reports", projectTag,
 		"list the progress reports, the latest day first", model.ReadProjects)), h.listWorksReports)
 	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/reports/{report_id}/files/{file_id}", projectTag,
 		"a picture of a progress report", model.ReadProjects), "report_id", h.Projects.CheckReport), h.worksReportPicture)
-	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/problems", projectTag,
-		"record a problem to rectify, with who is responsible and the deadline", model.ReportProjects))), h.raiseProblem)
+	api.HandleOn(a, h.onProject(staff.CreateRoute("/projects/{id}/problems", projectTag,
+		"record a problem to rectify, with who is responsible and the deadline", model.ReportProjects)), h.raiseProblem)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/problems", projectTag,
 		"list the problems to rectify, open ones first", model.ReadProjects)), h.listProblems)
 	api.HandleOn(a, h.onProjectPart(staff.PostRoute("/projects/{id}/problems/{problem_id}/close", projectTag,
 		"close a problem",
 		model.ReportProjects), "problem_id", h.Projects.CheckProblem), h.closeProblem)
-	api.HandleOn(a, h.onProjectToRecord(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/papers", projectTag,
-		"add a document to a project", model.RecordProjects))), h.fileProjectPaper)
+	api.HandleOn(a, h.onProjectToRecord(staff.CreateRoute("/projects/{id}/papers", projectTag,
+		"add a document to a project", model.RecordProjects)), h.fileProjectPaper)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/papers", projectTag, "list a project's documents",
 		model.ReadProjects)), h.listProjectPapers)
 	api.Handle(a, api.On(staff.GetRoute("/projects/{id}/papers/{paper_id}/files/{file_id}", projectTag,
 		"a file of a project's document", model.ReadProjects), h.checkPaper), h.projectPaperPage)
-	api.HandleOn(a, h.onProject(staff.WithStatusCreated(staff.PostRoute("/projects/{id}/days", projectTag,
+	api.HandleOn(a, h.onProject(staff.CreateRoute("/projects/{id}/days", projectTag,
 		"announce a day's works to residents, by stairwell; replaces the entry for the same day and place",
-		model.ReportProjects))), h.announceDay)
+		model.ReportProjects)), h.announceDay)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/days", projectTag, "list the work days from today on",
 		model.ReadProjects)), h.listWorksDays)
 	api.HandleOn(a, h.onProjectPart(staff.DeleteRoute("/projects/{id}/days/{day_id}", projectTag,

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"net/http"
 	"strings"
 	"time"
 
@@ -20,37 +19,34 @@ import (
 )
 
 func (h *handlers) registerProjects(a *api.API) {
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/projects", projectTag,
-		"create a project for an estate; works and money default to those of the approved schemes", model.EditProjects)),
+	api.Handle(a, staff.CreateRoute("/projects", projectTag,
+		"create a project for an estate; works and money default to those of the approved schemes", model.EditProjects),
 		h.createProject)
 	api.Handle(a, staff.GetRoute("/projects", projectTag,
 		"the project ledger of one's area; a department gets its own projects", model.ReadProjects), h.listProjects)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}", projectTag, "a project with its steps and what each lacks",
 		model.ReadProjects)), h.showProject)
-	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}", projectTag,
+	api.HandleOn(a, h.onProject(staff.PutRoute("/projects/{id}", projectTag,
 		"set a project's entry in the project ledger", model.EditProjects)), h.replaceProject)
-	api.HandleOn(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/dates", projectTag,
+	api.HandleOn(a, h.onProject(staff.PutRoute("/projects/{id}/dates", projectTag,
 		"set a project's milestone dates; those left out are unchanged", model.ReportProjects)), h.dateProject)
-	api.HandleOn(a, h.onProjectToRecord(staff.NewRoute(http.MethodPut, "/projects/{id}/acceptance", projectTag,
+	api.HandleOn(a, h.onProjectToRecord(staff.PutRoute("/projects/{id}/acceptance", projectTag,
 		"record the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
-	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/departments", projectTag,
+	api.Handle(a, h.onProject(staff.PutRoute("/projects/{id}/departments", projectTag,
 		"name the departments that may enter a project's progress, papers and acceptance",
 		model.AssignProjects)), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
 		"copy works, money and dates from the approved schemes into a project that has none", model.EditProjects)),
 		h.fillLedger)
-	api.Handle(a, h.onProject(staff.NewRoute(http.MethodPut, "/projects/{id}/zone-payment", projectTag,
+	api.Handle(a, h.onProject(staff.PutRoute("/projects/{id}/zone-payment", projectTag,
 		"set what fraction of the zone's shared budget is paid", model.EditProjects)), h.setZonePayment)
-	withdraw := h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
-		"withdraw a project that was created by mistake and has no history", model.EditProjects))
-	withdraw.Status = http.StatusNoContent
-	api.HandleOn(a, withdraw, h.withdrawProject)
+	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
+		"withdraw a project that was created by mistake and has no history", model.EditProjects)), h.withdrawProject)
 	api.Handle(a, h.onProject(staff.PostRoute("/projects/{id}/stop", projectTag,
 		"stop a project that has begun; its history stays", model.EditProjects)), h.stopProject)
-	complete := api.On(staff.PostRoute("/projects/{id}/steps/{step}/complete", projectTag,
+	api.HandleOn(a, api.On(staff.PostRoute("/projects/{id}/steps/{step}/complete", projectTag,
 		"complete a step; refused with a list of what is missing, unless the county waives it", model.CompleteSteps),
-		h.projectStep)
-	api.HandleOn(a, complete, h.completeStep)
+		h.projectStep), h.completeStep)
 	addPaper := func(name string, right model.Right,
 		write func(context.Context, model.Caller, *projects.View, io.Writer) error) {
 		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "the form to print and sign, A4",

@@ -15,10 +15,10 @@ import (
 const largestLedger = 8 << 20
 
 func (h *handlers) projectSheets(a *api.API) {
-	load := staff.PostRoute("/project-imports", projectTag,
+	load := staff.CreateRoute("/project-imports", projectTag,
 		"import a project ledger from Excel, matching projects by number, or by estate and year; 200 for a dry run",
 		model.ImportProjects)
-	load.Status, load.MaxBody = http.StatusCreated, largestLedger
+	load.MaxBody = largestLedger
 	api.Handle(a, load, h.loadProjects)
 	api.Handle(a, staff.GetRoute("/projects.xlsx", projectTag,
 		"the project ledger as a workbook that can be imported again", model.ExportProjects), h.exportProjects)

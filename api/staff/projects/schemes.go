@@ -3,7 +3,6 @@ package projects
 import (
 	"context"
 	"io"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -19,17 +18,15 @@ import (
 const schemesTag = "改造方案"
 
 func (h *handlers) registerSchemes(a *api.API) {
-	create := staff.PostRoute("/schemes", schemesTag, "draft the scheme of an estate, a building or a stairwell",
-		model.WriteSchemes)
-	create.Status = http.StatusCreated
-	api.Handle(a, create, h.createScheme)
+	api.Handle(a, staff.CreateRoute("/schemes", schemesTag, "draft the scheme of an estate, a building or a stairwell",
+		model.WriteSchemes), h.createScheme)
 	api.Handle(a, staff.PostRoute("/schemes/suggest", schemesTag,
 		"suggest a scheme's contents from residents' wishes and cases, with the grounds; nothing is stored",
 		model.WriteSchemes), h.suggestScheme)
 	api.Handle(a, staff.GetRoute("/schemes", schemesTag, "the schemes of one's area", model.ReadSchemes), h.listSchemes)
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "one version of a scheme", model.ReadSchemes)),
 		h.showScheme)
-	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}", schemesTag,
+	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}", schemesTag,
 		"change a draft, or make a new version of what is published", model.WriteSchemes)), h.reviseScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/publish", schemesTag,
 		"publish the current version, which can never change again, and begin its publicity period; "+
@@ -47,16 +44,13 @@ func (h *handlers) registerSchemes(a *api.API) {
 		h.schemeFile)
 	api.Handle(a, h.onScheme(staff.GetRoute("/schemes/{id}/suggestions", schemesTag,
 		"list residents' suggestions on a scheme, and how each was handled", model.WriteNotices)), h.schemeSuggestions)
-	motion := h.onScheme(staff.PostRoute("/schemes/{id}/motion", schemesTag,
-		"draft the owners' vote on the present version",
-		model.DraftMotions))
-	motion.Status = http.StatusCreated
-	api.HandleOn(a, motion, h.draftSchemeMotion)
+	api.HandleOn(a, h.onScheme(staff.CreateRoute("/schemes/{id}/motion", schemesTag,
+		"draft the owners' vote on the present version", model.DraftMotions)), h.draftSchemeMotion)
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/motion-wording", schemesTag,
 		"preview the wording of the vote on the current version", model.DraftMotions)), h.wordSchemeMotion)
-	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/motion", schemesTag,
+	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}/motion", schemesTag,
 		"link an owners' vote to the current version", model.WriteSchemes)), h.linkSchemeMotion)
-	api.Handle(a, h.onScheme(staff.NewRoute(http.MethodPut, "/schemes/{id}/collection", schemesTag,
+	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}/collection", schemesTag,
 		"skip collecting the residents' contribution to the approved version for now, or undo that", model.EnterFunds)),
 		h.passOverCollection)
 	h.registerCatalogue(a)

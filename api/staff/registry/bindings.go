@@ -2,7 +2,6 @@ package registry
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -52,7 +51,6 @@ func (h *handlers) registerBindings(a *api.API) {
 		h.listWrongTries)
 	followed := staff.PostRoute("/wrong-tries/{property_id}/follow-up", tag,
 		"record what the owners said about failed attempts to bind; new attempts list the home again", model.DecideBindings)
-	followed.Status = http.StatusNoContent
 	followed.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
 		return h.Registry.CheckPropertyInArea(ctx, caller, param("property_id"))
 	}

@@ -29,7 +29,6 @@ type maskedNumber struct {
 func (h *handlers) registerContacts(a *api.API) {
 	route := func(path, summary string) api.Route {
 		r := staff.NewRoute(http.MethodPatch, path, "房屋档案", summary, model.EditRegistry)
-		r.Status = http.StatusNoContent
 		return h.onHome(r)
 	}
 	api.Handle(a, route("/properties/{id}/contacts", "set who lives in a home, and its owners' postal addresses"),

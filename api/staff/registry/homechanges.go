@@ -14,10 +14,10 @@ import (
 // registerHomeChanges declares the routes that add a home, remove a home and record a change of ownership.
 func (h *handlers) registerHomeChanges(a *api.API) {
 	const tag = "房屋档案"
-	api.Handle(a, staff.OnEstate(h.Registry, staff.WithStatusCreated(staff.PostRoute("/estates/{id}/properties", tag,
-		"add a home that the list left out", model.EditRegistry))), h.addHome)
-	api.Handle(a, h.onHome(staff.WithStatusNoContent(staff.PostRoute("/properties/{id}/remove", tag,
-		"delete a home that was added by hand in error and that nothing refers to", model.EditRegistry))), h.removeHome)
+	api.Handle(a, staff.OnEstate(h.Registry, staff.CreateRoute("/estates/{id}/properties", tag,
+		"add a home that the list left out", model.EditRegistry)), h.addHome)
+	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/remove", tag,
+		"delete a home that was added by hand in error and that nothing refers to", model.EditRegistry)), h.removeHome)
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/transfer", tag,
 		"record a sale, an inheritance or a gift", model.EditRegistry)), h.transferHome)
 }

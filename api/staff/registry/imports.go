@@ -61,8 +61,8 @@ type importAnswer struct {
 
 func (h *handlers) registerImports(a *api.API) {
 	const tag = "名册导入"
-	load := staff.PostRoute("/roster-imports", tag, "import an owners' list; 200 for a dry run", model.ImportRoster)
-	load.Status, load.MaxBody = http.StatusCreated, largestList
+	load := staff.CreateRoute("/roster-imports", tag, "import an owners' list; 200 for a dry run", model.ImportRoster)
+	load.MaxBody = largestList
 	api.Handle(a, load, h.importRoster)
 	marked := staff.PostRoute("/roster-imports/marked", tag,
 		"a copy of an owners' list with its errors and warnings marked; nothing is stored", model.ImportRoster)
@@ -83,9 +83,8 @@ func (h *handlers) registerImports(a *api.API) {
 	revert := api.On(staff.PostRoute("/roster-imports/{id}/revert", tag,
 		"revert a whole import, with the bindings that it verified", model.ImportRoster), api.ByID(h.Imports.ImportOf))
 	api.Handle(a, revert, h.revertRoster)
-	show := api.On(staff.GetRoute("/roster-imports/{id}", tag, "the report of an import or a dry run", model.ImportRoster),
-		api.ByID(h.Imports.ImportOf))
-	api.HandleOn(a, show, h.showImport)
+	api.HandleOn(a, api.On(staff.GetRoute("/roster-imports/{id}", tag, "the report of an import or a dry run",
+		model.ImportRoster), api.ByID(h.Imports.ImportOf)), h.showImport)
 }
 
 // ListUpload is an uploaded owners' list (业主名册), with the caller's mapping of its columns to fields and its sheets to

@@ -2,7 +2,6 @@ package registry
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -17,11 +16,9 @@ import (
 // place (代表资格), and for the list of people who may not act as an owner's proxy (代理人).
 func (h *handlers) registerRepresentations(a *api.API) {
 	const tag = "代表资格"
-	enter := staff.PostRoute("/representations", tag,
+	api.Handle(a, staff.CreateRoute("/representations", tag,
 		"register a guardian, representative, heir or lawful possessor, with papers; a second person decides",
-		model.DecideBindings)
-	enter.Status = http.StatusCreated
-	api.Handle(a, enter, h.enterRepresentation)
+		model.DecideBindings), h.enterRepresentation)
 	api.Handle(a, staff.GetRoute("/representations", tag, "list who may vote in an owner's place", model.DecideBindings),
 		h.listRepresentations)
 	api.Handle(a, h.onRepresentation(staff.PostRoute("/representations/{id}/approve", tag,
@@ -33,10 +30,8 @@ func (h *handlers) registerRepresentations(a *api.API) {
 	api.Handle(a, h.onRepresentation(staff.GetRoute("/representations/{id}/files/{file_id}", tag,
 		"a file that proves a representation", model.DecideBindings)), h.representationPaper)
 
-	bar := staff.PostRoute("/barred-agents", tag,
-		"bar an employee of the office or of a property company from being an agent", model.CheckPaper)
-	bar.Status = http.StatusCreated
-	api.Handle(a, bar, h.barAgent)
+	api.Handle(a, staff.CreateRoute("/barred-agents", tag,
+		"bar an employee of the office or of a property company from being an agent", model.CheckPaper), h.barAgent)
 	api.Handle(a, staff.GetRoute("/barred-agents", tag, "list the people who may not be an agent",
 		model.CheckPaper), h.listBarred)
 	unbar := staff.DeleteRoute("/barred-agents/{id}", tag, "remove a person from the barred agents", model.CheckPaper)

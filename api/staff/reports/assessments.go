@@ -3,7 +3,6 @@ package reports
 import (
 	"context"
 	"io"
-	"net/http"
 	"strings"
 	"time"
 
@@ -26,35 +25,26 @@ func (h *handlers) registerAssessments(a *api.API) {
 	freeze := h.onPeriod(staff.PostRoute("/assessments/{period}/freeze", tag,
 		"freeze an assessment's figures; freezing again needs a reason and makes a new version", model.ConductAssessments))
 	api.HandleOn(a, freeze, h.freezeAssessment)
-	object := h.onPeriod(staff.PostRoute("/assessments/{period}/objection", tag, "object to one's unit's assessment, once",
-		model.ObjectAssessments))
-	object.Status = http.StatusNoContent
-	api.HandleOn(a, object, h.objectAssessment)
+	api.HandleOn(a, h.onPeriod(staff.PostRoute("/assessments/{period}/objection", tag,
+		"object to one's unit's assessment, once", model.ObjectAssessments)), h.objectAssessment)
 	answer := staff.PostRoute("/assessments/{period}/objections/{objection_id}/answer", tag,
 		"give the final answer to an objection to an assessment", model.ConductAssessments)
-	answer.Status = http.StatusNoContent
 	api.HandleOn(a, api.On(answer, h.findAssessmentObjection), h.answerObjection)
 	api.HandleOn(a, h.onPeriod(staff.GetRoute("/assessments/{period}/items", tag,
 		"list the points added or deducted by hand, including struck ones", model.ConductAssessments)), h.listItems)
-	item := h.onPeriod(staff.PostRoute("/assessments/{period}/items", tag, "add or deduct points by hand, with a reason",
-		model.ConductAssessments))
-	item.Status = http.StatusCreated
-	api.HandleOn(a, item, h.addItem)
-	strike := staff.PostRoute("/assessments/{period}/items/{item_id}/strike", tag,
-		"strike points that were added or deducted by hand", model.ConductAssessments)
-	strike.Status = http.StatusNoContent
-	api.HandleOn(a, api.On(strike, h.findAssessmentItem), h.strikeItem)
+	api.HandleOn(a, h.onPeriod(staff.CreateRoute("/assessments/{period}/items", tag,
+		"add or deduct points by hand, with a reason", model.ConductAssessments)), h.addItem)
+	api.HandleOn(a, api.On(staff.PostRoute("/assessments/{period}/items/{item_id}/strike", tag,
+		"strike points that were added or deducted by hand", model.ConductAssessments), h.findAssessmentItem), h.strikeItem)
 	api.Handle(a, staff.GetRoute("/assessment-weights", tag, "list the weights of the indicators, by date",
 		model.ReadAssessments), h.listWeights)
-	weigh := staff.PostRoute("/assessment-weights", tag,
-		"set the indicators and weights for a kind of unit, from a given day", model.ConductAssessments)
-	weigh.Status = http.StatusNoContent
-	api.Handle(a, weigh, h.setWeights)
+	api.Handle(a, staff.PostRoute("/assessment-weights", tag,
+		"set the indicators and weights for a kind of unit, from a given day", model.ConductAssessments), h.setWeights)
 	api.Handle(a, staff.GetRoute("/assessment-notice", tag,
 		"whether to tell the caller that the assessment shows ranks or scores turnout", model.ReadOwnAccount),
 		h.showAssessmentNotice)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/assessment-notice/dismiss", tag,
-		"dismiss the notice for the caller's role in their street or county", model.ReadOwnAccount)),
+	api.Handle(a, staff.PostRoute("/assessment-notice/dismiss", tag,
+		"dismiss the notice for the caller's role in their street or county", model.ReadOwnAccount),
 		h.dismissAssessmentNotice)
 }
 

@@ -3,7 +3,6 @@ package reports
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -17,10 +16,8 @@ import (
 
 func (h *handlers) registerSupervision(a *api.API) {
 	const tag = "督查和联席会议"
-	visit := staff.PostRoute("/supervision-visits", tag,
-		"record a supervision visit: its findings and the deadline to rectify them", model.ConductAssessments)
-	visit.Status = http.StatusCreated
-	api.Handle(a, visit, h.noteVisit)
+	api.Handle(a, staff.CreateRoute("/supervision-visits", tag,
+		"record a supervision visit: its findings and the deadline to rectify them", model.ConductAssessments), h.noteVisit)
 	api.Handle(a, staff.GetRoute("/supervision-visits", tag,
 		"list supervision visits, the latest first; an assessed unit gets only its own", model.ReadAssessments), h.listVisits)
 	onVisit := func(r api.Route) api.RouteOn[*assessment.Visit] {
@@ -28,13 +25,11 @@ func (h *handlers) registerSupervision(a *api.API) {
 	}
 	api.Handle(a, onVisit(staff.GetRoute("/supervision-visits/{id}/files/{file_id}", tag,
 		"a picture of a supervision visit", model.ReadAssessments)), h.visitPicture)
-	mend := onVisit(staff.PostRoute("/supervision-visits/{id}/done", tag, "record that a visit's findings are rectified",
-		model.FollowDecisions))
-	mend.Status = http.StatusNoContent
-	api.HandleOn(a, mend, h.mendFault)
+	api.HandleOn(a, onVisit(staff.PostRoute("/supervision-visits/{id}/done", tag,
+		"record that a visit's findings are rectified", model.FollowDecisions)), h.mendFault)
 
-	meet := staff.PostRoute("/joint-meetings", tag, "record a joint meeting with its decisions", model.ConductAssessments)
-	meet.Status = http.StatusCreated
+	meet := staff.CreateRoute("/joint-meetings", tag, "record a joint meeting with its decisions",
+		model.ConductAssessments)
 	api.Handle(a, meet, h.noteJointMeeting)
 	api.Handle(a, staff.GetRoute("/joint-meetings", tag, "joint meetings, the latest first", model.ConductAssessments),
 		h.listJointMeetings)
@@ -43,17 +38,13 @@ func (h *handlers) registerSupervision(a *api.API) {
 	}
 	api.HandleOn(a, onMeeting(staff.GetRoute("/joint-meetings/{id}", tag, "a joint meeting with its decisions",
 		model.ConductAssessments)), h.showJointMeeting)
-	decide := onMeeting(staff.PostRoute("/joint-meetings/{id}/decisions", tag, "add a decision to a joint meeting",
-		model.ConductAssessments))
-	decide.Status = http.StatusNoContent
-	api.HandleOn(a, decide, h.addDecision)
+	api.HandleOn(a, onMeeting(staff.PostRoute("/joint-meetings/{id}/decisions", tag, "add a decision to a joint meeting",
+		model.ConductAssessments)), h.addDecision)
 	api.Handle(a, staff.GetRoute("/joint-decisions", tag,
 		"list the joint meetings' decisions by date; an assessed unit gets only its own",
 		model.ReadAssessments), h.listDecisions)
-	fulfil := api.On(staff.PostRoute("/joint-decisions/{id}/done", tag, "mark a joint meeting's decision as done",
-		model.FollowDecisions), api.ByID(h.Assessment.DecisionOf))
-	fulfil.Status = http.StatusNoContent
-	api.HandleOn(a, fulfil, h.fulfilDecision)
+	api.HandleOn(a, api.On(staff.PostRoute("/joint-decisions/{id}/done", tag, "mark a joint meeting's decision as done",
+		model.FollowDecisions), api.ByID(h.Assessment.DecisionOf)), h.fulfilDecision)
 }
 
 type supervisedBody struct {

@@ -2,7 +2,6 @@ package surveys
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -13,10 +12,8 @@ import (
 )
 
 func (h *handlers) registerPapers(a *api.API) {
-	add := h.onSurvey(staff.PostRoute("/surveys/{id}/papers", staff.SurveysTag,
-		"enter a paper of an anonymous survey, without a door", model.EnterSurveys))
-	add.Status = http.StatusCreated
-	api.HandleOn(a, add, h.addPaper)
+	api.HandleOn(a, h.onSurvey(staff.CreateRoute("/surveys/{id}/papers", staff.SurveysTag,
+		"enter a paper of an anonymous survey, without a door", model.EnterSurveys)), h.addPaper)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/papers", staff.SurveysTag,
 		"list the papers of an anonymous survey that the caller may take back, without their answers",
 		model.EnterSurveys)), h.listPapers)

@@ -2,7 +2,6 @@ package surveys
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -12,11 +11,9 @@ import (
 )
 
 func (h *handlers) registerStart(a *api.API) {
-	route := staff.PostRoute("/estates/{id}/satisfaction-surveys", staff.SurveysTag,
+	api.Handle(a, staff.OnEstate(h.Registry, staff.CreateRoute("/estates/{id}/satisfaction-surveys", staff.SurveysTag,
 		"publish the template satisfaction_short for an estate, with names and by_door, unless one is running",
-		model.WriteSurveys)
-	route.Status = http.StatusCreated
-	api.Handle(a, staff.OnEstate(h.Registry, route), h.startSatisfaction)
+		model.WriteSurveys)), h.startSatisfaction)
 }
 
 type surveyStart struct {

@@ -3,7 +3,6 @@ package surveys
 import (
 	"context"
 	"io"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
@@ -37,7 +36,6 @@ func (h *handlers) registerSurveyOutputs(a *api.API) {
 		model.ExportSurveys)), h.decideRemark)
 	read := h.onSurvey(staff.PostRoute("/surveys/{id}/remarks", staff.SurveysTag,
 		"record that a clerk has been through some remarks; a repeat changes nothing", model.ExportSurveys))
-	read.Status = http.StatusNoContent
 	api.HandleOn(a, read, h.markRemarksRead)
 }
 

@@ -2,7 +2,6 @@ package surveys
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -17,24 +16,20 @@ import (
 )
 
 func (h *handlers) registerSurveys(a *api.API) {
-	write := staff.PostRoute("/surveys", staff.SurveysTag, "draft a survey", model.WriteSurveys)
-	write.Status = http.StatusCreated
-	api.Handle(a, write, h.writeSurvey)
+	api.Handle(a, staff.CreateRoute("/surveys", staff.SurveysTag, "draft a survey", model.WriteSurveys), h.writeSurvey)
 	api.Handle(a, staff.GetRoute("/surveys", staff.SurveysTag, "the surveys of one's area, and of the street",
 		model.ReadSurveys),
 		h.listSurveys)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}", staff.SurveysTag, "a survey with its questions",
 		model.ReadSurveys)),
 		h.showSurvey)
-	api.Handle(a, h.onSurvey(staff.NewRoute(http.MethodPut, "/surveys/{id}", staff.SurveysTag, "rewrite a draft",
+	api.Handle(a, h.onSurvey(staff.PutRoute("/surveys/{id}", staff.SurveysTag, "rewrite a draft",
 		model.WriteSurveys)),
 		h.rewriteSurvey)
 	discard := h.onSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
 	api.Handle(a, discard, h.discardSurvey)
-	again := h.onSurvey(staff.PostRoute("/surveys/{id}/copy", staff.SurveysTag,
-		"copy a survey into a draft, as a new version or the next round", model.WriteSurveys))
-	again.Status = http.StatusCreated
-	api.HandleOn(a, again, h.copySurvey)
+	api.HandleOn(a, h.onSurvey(staff.CreateRoute("/surveys/{id}/copy", staff.SurveysTag,
+		"copy a survey into a draft, as a new version or the next round", model.WriteSurveys)), h.copySurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
 		"publish a survey, which freezes it, and notify its audience", model.WriteSurveys)), h.publishSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
@@ -43,7 +38,7 @@ func (h *handlers) registerSurveys(a *api.API) {
 		"make a survey's results public, or private again", model.WriteSurveys)), h.openResults)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
 		"list a named survey's homes in walking order, with the outcomes of visits", model.EnterSurveys)), h.surveyDoors)
-	api.HandleOn(a, h.onSurveyDoor(staff.NewRoute(http.MethodPut, "/surveys/{id}/responses/{property_id}",
+	api.HandleOn(a, h.onSurveyDoor(staff.PutRoute("/surveys/{id}/responses/{property_id}",
 		staff.SurveysTag,
 		"enter a visit, and what was answered at the door", model.EnterSurveys)), h.enterResponse)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/results", staff.SurveysTag, "a survey's current results",

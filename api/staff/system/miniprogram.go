@@ -3,7 +3,6 @@ package system
 import (
 	"context"
 	"io"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -15,8 +14,8 @@ import (
 func (h *handlers) registerMiniProgram(a *api.API) {
 	api.Handle(a, staff.PostRoute("/system/mini-program.zip", tag, "the mini-program for WeChat's developer tools",
 		model.ManageSystem), h.packMiniProgram)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/system/mini-program-release", tag,
-		"say whether WeChat has released the mini-program", model.ManageSystem)), h.setRelease)
+	api.Handle(a, staff.PutRoute("/system/mini-program-release", tag,
+		"say whether WeChat has released the mini-program", model.ManageSystem), h.setRelease)
 }
 
 type miniProgramState struct {

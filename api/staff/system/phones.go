@@ -12,8 +12,8 @@ import (
 func (h *handlers) registerPhones(a *api.API) {
 	api.Handle(a, staff.GetRoute("/system/phone-reports", tag, "the phones' self-checks and script errors",
 		model.ReadSystem), h.listPhoneReports)
-	api.Handle(a, staff.WithStatusCreated(staff.PostRoute("/system/phone-check-codes", tag,
-		"issue a code that opens the self-check for 30 minutes", model.ManageSystem)), h.issueCheckCode)
+	api.Handle(a, staff.CreateRoute("/system/phone-check-codes", tag,
+		"issue a code that opens the self-check for 30 minutes", model.ManageSystem), h.issueCheckCode)
 	api.Handle(a, staff.DeleteRoute("/system/script-errors", tag, "clear the script errors", model.ManageSystem),
 		h.clearScriptErrors)
 }

@@ -5,7 +5,6 @@ import (
 	"net/http"
 
 	"gongdi/api"
-	"gongdi/api/staff"
 	"gongdi/service/support/settings"
 	"gongdi/service/system"
 )
@@ -18,7 +17,7 @@ func (h *handlers) registerSetup(a *api.API) {
 	}
 	api.Handle(a, route(http.MethodGet, "", "whether the server waits for its setup"), h.showSetup)
 	api.Handle(a, route(http.MethodPost, "/check", "validate the steps so far; stores nothing"), h.checkSetup)
-	api.Handle(a, staff.WithStatusNoContent(route(http.MethodPost, "", "complete the setup, once")), h.completeSetup)
+	api.Handle(a, route(http.MethodPost, "", "complete the setup, once"), h.completeSetup)
 }
 
 type setupStateBody struct {

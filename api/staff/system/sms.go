@@ -12,7 +12,7 @@ import (
 
 func (h *handlers) registerSMS(a *api.API) {
 	write := func(method, path, name string) api.Route {
-		return staff.WithStatusNoContent(staff.NewRoute(method, "/system/sms"+path, tag, name, model.ManageSystem))
+		return staff.NewRoute(method, "/system/sms"+path, tag, name, model.ManageSystem)
 	}
 	api.Handle(a, staff.GetRoute("/system/sms", tag, "the SMS settings, without the key", model.ManageSystem), h.showSMS)
 	api.Handle(a, write(http.MethodPut, "", "store the SMS settings; changed ones need a new test"), h.saveSMS)

@@ -4,7 +4,6 @@ package system
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -29,28 +28,28 @@ func Register(a *api.API, s Services) {
 	h.registerSetup(a)
 	h.registerSMS(a)
 	put := func(path, name string) api.Route {
-		return staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, path, tag, name, model.ManageSystem))
+		return staff.PutRoute(path, tag, name, model.ManageSystem)
 	}
 	api.Handle(a, staff.GetRoute("/system/status", tag, "the system's health checks, and what needs attention",
 		model.ReadSystem), h.showStatus)
 	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem), h.listBackups)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backups", tag, "request a backup now",
-		model.ManageSystem)), h.requestBackup)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/accepted-loss", tag,
-		"accept the loss of files that a backup reported", model.ManageSystem)), h.acceptLoss)
+	api.Handle(a, staff.PostRoute("/system/backups", tag, "request a backup now",
+		model.ManageSystem), h.requestBackup)
+	api.Handle(a, staff.PostRoute("/system/accepted-loss", tag,
+		"accept the loss of files that a backup reported", model.ManageSystem), h.acceptLoss)
 	api.Handle(a, staff.PostRoute("/system/backup-folder", tag, "test whether a folder can take backups",
 		model.ManageSystem), h.checkFolder)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/backup-takeover", tag,
-		"take over a backup location from another installation; this also ends a rehearsal", model.ManageSystem)),
+	api.Handle(a, staff.PostRoute("/system/backup-takeover", tag,
+		"take over a backup location from another installation; this also ends a rehearsal", model.ManageSystem),
 		h.takeOverPlace)
 	api.Handle(a, staff.GetRoute("/system/backup-warning", tag, "why there is no recent backup", model.ReadBackupGap),
 		h.showBackupWarning)
-	api.Handle(a, staff.WithStatusNoContent(staff.PostRoute("/system/robot-test", tag,
-		"send a test message to the group robot", model.ManageSystem)), h.testRobot)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodDelete, "/system/restored-settings", tag,
-		"accept this server's settings after a restore", model.ManageSystem)), h.acceptSettings)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodDelete, "/system/rehearsal", tag,
-		"make a rehearsal the real server, which sends messages and removes expired data", model.ManageSystem)),
+	api.Handle(a, staff.PostRoute("/system/robot-test", tag,
+		"send a test message to the group robot", model.ManageSystem), h.testRobot)
+	api.Handle(a, staff.DeleteRoute("/system/restored-settings", tag,
+		"accept this server's settings after a restore", model.ManageSystem), h.acceptSettings)
+	api.Handle(a, staff.DeleteRoute("/system/rehearsal", tag,
+		"make a rehearsal the real server, which sends messages and removes expired data", model.ManageSystem),
 		h.endRehearsal)
 	api.Handle(a, put("/system/backup-settings", "set the backups' folder and passphrase"), h.setBackups)
 	api.Handle(a, put("/system/wechat", "set the mini-program's registration"), h.setWechat)

@@ -2,7 +2,6 @@ package system
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -14,8 +13,8 @@ import (
 func (h *handlers) registerTemplates(a *api.API) {
 	api.Handle(a, staff.GetRoute("/system/message-templates", tag,
 		"the mini-program's templates at WeChat, with proposed fields and samples", model.ManageSystem), h.listTemplates)
-	api.Handle(a, staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, "/system/message-template", tag,
-		"choose the template for all subscribe messages", model.ManageSystem)), h.setTemplate)
+	api.Handle(a, staff.PutRoute("/system/message-template", tag,
+		"choose the template for all subscribe messages", model.ManageSystem), h.setTemplate)
 }
 
 func (h *handlers) listTemplates(ctx context.Context, _ *struct{}) (

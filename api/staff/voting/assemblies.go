@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -25,10 +24,10 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	conduct := func(path, name string) api.RouteOn[*model.Motion] {
 		return api.On(staff.PostRoute(one+path, tag, name, model.ConductMotions), h.findAssembly)
 	}
-	create := staff.PostRoute("/assemblies", tag, "draft an assembly with its motions", model.DraftMotions)
-	create.Status, create.MaxBody = http.StatusCreated, largestAssembly
+	create := staff.CreateRoute("/assemblies", tag, "draft an assembly with its motions", model.DraftMotions)
+	create.MaxBody = largestAssembly
 	api.Handle(a, create, h.writeAssembly)
-	replace := staff.NewRoute(http.MethodPut, one, tag, "replace an assembly's draft", model.DraftMotions)
+	replace := staff.PutRoute(one, tag, "replace an assembly's draft", model.DraftMotions)
 	replace.MaxBody = largestAssembly
 	api.Handle(a, api.On(replace, h.findAssembly), h.rewriteAssembly)
 	api.Handle(a, staff.GetRoute("/assemblies", tag, "assemblies of one's area", model.ReadMotions), h.listAssemblies)
@@ -44,7 +43,7 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	api.Handle(a, get("/result.pdf", "the announcement of all results, A4", model.ExportResult), h.writeAnnouncement)
 	api.Handle(a, get("/evidence.zip", "the evidence bundle from which all results are verified",
 		model.ExportEvidence), h.writeEvidence)
-	enter := api.On(staff.NewRoute(http.MethodPut, one+"/ballots/{voter_id}", tag, "enter an assembly's signed paper",
+	enter := api.On(staff.PutRoute(one+"/ballots/{voter_id}", tag, "enter an assembly's signed paper",
 		model.EnterPaper), h.findAssembly)
 	enter.Check = h.checkDoor
 	api.Handle(a, enter, h.enterAssemblyPaper)

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -12,10 +11,8 @@ import (
 
 func (h *handlers) registerAttachments(a *api.API) {
 	const tag = "表决管理"
-	set := h.onQuestion(staff.NewRoute(http.MethodPut, "/motions/{id}/files", tag,
-		"set all attachments of a draft; they cannot change after publication", model.DraftMotions))
-	set.Status = http.StatusNoContent
-	api.Handle(a, set, h.setAttachments)
+	api.Handle(a, h.onQuestion(staff.PutRoute("/motions/{id}/files", tag,
+		"set all attachments of a draft; they cannot change after publication", model.DraftMotions)), h.setAttachments)
 	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/files/{file_id}", tag, "an attachment", model.ReadMotions)),
 		h.showAttachment)
 }

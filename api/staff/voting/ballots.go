@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -21,7 +20,7 @@ func (h *handlers) registerBallots(a *api.API) {
 	const tag = "入户与纸质票"
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}/voters", tag,
 		"list the voters and whether each took part, without their choices", model.ReadVoters)), h.listVoters)
-	api.Handle(a, h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}", tag,
+	api.Handle(a, h.onVoter(staff.PutRoute("/motions/{id}/ballots/{voter_id}", tag,
 		"enter a voter's signed paper ballot", model.EnterPaper)), h.enterPaper)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}", tag,
 		"a voter's entered paper ballot; never the choice cast on the phone", model.EnterPaper)), h.showPaper)

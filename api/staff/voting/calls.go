@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -19,8 +18,8 @@ func (h *handlers) registerCalls(a *api.API) {
 		"list the voters who can be reached by a given channel; works on a draft too", model.ReadRegistry)), h.listReachable)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/call-list", tag,
 		"count the voters who are left to call", right)), h.showCallList)
-	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.PostRoute("/motions/{id}/call-session", tag,
-		"start a calling session, with the purpose of seeing the numbers; valid for four hours", right))), h.startCallSession)
+	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/call-session", tag,
+		"start a calling session, with the purpose of seeing the numbers; valid for four hours", right)), h.startCallSession)
 	api.HandleOn(a, h.onMotion(staff.DeleteRoute("/motions/{id}/call-session", tag,
 		"end the calling session", right)), h.endCallSession)
 	api.HandleOn(a, h.onMotion(staff.PostRoute("/motions/{id}/calls", tag,
@@ -28,8 +27,8 @@ func (h *handlers) registerCalls(a *api.API) {
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/calls", tag,
 		"recorded calls, the latest first", right)), h.listCalls)
 	const outcome = "/motions/{id}/calls/{call_id}/outcome"
-	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(staff.NewRoute(http.MethodPut, outcome, tag,
-		"record the outcome of one's call", right))), h.recordCallOutcome)
+	api.HandleOn(a, h.onMotion(staff.PutRoute(outcome, tag,
+		"record the outcome of one's call", right)), h.recordCallOutcome)
 	api.HandleOn(a, h.onMotion(staff.DeleteRoute(outcome, tag,
 		"take back the outcome of one's call", right)), h.undoCallOutcome)
 }

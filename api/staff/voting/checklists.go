@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/waybody"
@@ -20,16 +19,12 @@ func (h *handlers) registerChecklists(a *api.API) {
 	owner := api.ByID(h.Reporting.FindChecklistOwner)
 	api.HandleOn(a, api.On(staff.GetRoute("/checklists/{id}", tag,
 		"the checklist of a vote, an assembly or a survey", model.ConductMotions), owner), h.showChecklist)
-	tick := staff.NewRoute(http.MethodPut, "/checklists/{id}/{code}", tag, "tick or untick a line of a checklist",
-		model.ConductMotions)
-	tick.Status = http.StatusNoContent
-	api.HandleOn(a, api.On(tick, owner), h.tickLine)
+	api.HandleOn(a, api.On(staff.PutRoute("/checklists/{id}/{code}", tag, "tick or untick a line of a checklist",
+		model.ConductMotions), owner), h.tickLine)
 	api.Handle(a, api.On(staff.GetRoute("/checklists/{id}/files/{file_id}", tag, "a photo of the posted notice",
 		model.ConductMotions), owner), h.showPostingPhoto)
-	scans := staff.PostRoute("/motions/{id}/ballots/{voter_id}/scans", "入户与纸质票",
-		"add scans to a paper that is entered", model.EnterPaper)
-	scans.Status = http.StatusNoContent
-	api.Handle(a, h.onVoter(scans), h.addScans)
+	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/scans", "入户与纸质票",
+		"add scans to a paper that is entered", model.EnterPaper)), h.addScans)
 }
 
 // ChecklistPath is the path parameter that identifies the vote, assembly or survey of a checklist.

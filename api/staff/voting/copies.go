@@ -10,9 +10,9 @@ import (
 )
 
 func (h *handlers) registerCopies(a *api.API) {
-	api.HandleOn(a, h.onMotion(staff.WithStatusCreated(staff.PostRoute("/motions/{id}/copies", "表决管理",
+	api.HandleOn(a, h.onMotion(staff.CreateRoute("/motions/{id}/copies", "表决管理",
 		"copy a vote as drafts for other estates, all or none, without its questionnaire",
-		model.DraftMotions))), h.copyToEstates)
+		model.DraftMotions)), h.copyToEstates)
 }
 
 func (h *handlers) copyToEstates(ctx context.Context, m *model.Motion, in *struct {

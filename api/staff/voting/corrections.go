@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -14,10 +13,8 @@ import (
 
 func (h *handlers) registerCorrections(a *api.API) {
 	const tag = "名册更正"
-	propose := h.onMotion(staff.PostRoute("/motions/{id}/roll-corrections", tag,
-		"propose to update homes on a published roll from the registry", model.ConductMotions))
-	propose.Status = http.StatusCreated
-	api.Handle(a, propose, h.proposeCorrection)
+	api.Handle(a, h.onMotion(staff.CreateRoute("/motions/{id}/roll-corrections", tag,
+		"propose to update homes on a published roll from the registry", model.ConductMotions)), h.proposeCorrection)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/roll-corrections", tag, "corrections of a roll",
 		model.ConductMotions)), h.listCorrections)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/apply", tag,

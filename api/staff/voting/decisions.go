@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/body/votebody"
@@ -17,9 +16,8 @@ func (h *handlers) registerDecisions(a *api.API) {
 	const tag = "结果与证据"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/annul", tag,
 		"record that a motion, an assembly or one of its questions was annulled", model.AnnulDecisions)), h.annulMotion)
-	again := h.onQuestion(staff.PostRoute("/motions/{id}/ask-again", tag,
+	again := h.onQuestion(staff.CreateRoute("/motions/{id}/ask-again", tag,
 		"draft a new vote on a sealed motion, which replaces its decision if that is in force", model.DraftMotions))
-	again.Status = http.StatusCreated
 	api.HandleOn(a, again, h.askAgain)
 	api.Handle(a, staff.GetRoute("/replaceable-motions", tag,
 		"list the decisions in force that a new vote of the same scope may replace", model.DraftMotions), h.listReplaceable)

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -14,10 +13,8 @@ import (
 )
 
 func (h *handlers) registerDeliveries(a *api.API, tag string) {
-	many := staff.PostRoute("/motions/{id}/deliveries", tag, "record many letters or hand-overs, all or none",
-		model.VisitDoors)
-	many.Status = http.StatusCreated
-	api.HandleOn(a, h.onMotion(many), h.recordDeliveries)
+	api.HandleOn(a, h.onMotion(staff.CreateRoute("/motions/{id}/deliveries", tag,
+		"record many letters or hand-overs, all or none", model.VisitDoors)), h.recordDeliveries)
 	const one = "/motions/{id}/voters/{voter_id}/deliveries/{delivery_id}"
 	api.HandleOn(a, h.onVoter(staff.PostRoute(one+"/withdraw", tag, "take back a mistaken delivery or a returned letter",
 		model.VisitDoors)), h.withdrawDelivery)

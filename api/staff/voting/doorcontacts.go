@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -13,7 +12,6 @@ import (
 func (h *handlers) registerDoorContacts(a *api.API) {
 	r := staff.PostRoute("/motions/{id}/voters/{voter_id}/occupancy", "入户与纸质票",
 		"record who lives in a home and its owner's postal address, as learnt at the door", model.VisitDoors)
-	r.Status = http.StatusNoContent
 	api.HandleOn(a, h.onVoter(r), h.setDoorContacts)
 }
 

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -15,17 +14,12 @@ import (
 // to grid workers (网格员).
 func (h *handlers) registerDoors(a *api.API) {
 	const tag = "入户与纸质票"
-	visit := staff.PostRoute("/motions/{id}/voters/{voter_id}/visits", tag, "record the outcome of a visit",
-		model.VisitDoors)
-	visit.Status = http.StatusCreated
-	api.HandleOn(a, h.onVoter(visit), h.recordVisit)
-	back := staff.DeleteRoute("/motions/{id}/voters/{voter_id}/visits/{visit_id}", tag,
-		"take back a visit that one noted by mistake", model.VisitDoors)
-	api.HandleOn(a, h.onVoter(back), h.takeBackVisit)
-	deliver := staff.PostRoute("/motions/{id}/voters/{voter_id}/deliveries", tag,
-		"record how a voter was given the ballot", model.VisitDoors)
-	deliver.Status = http.StatusCreated
-	api.HandleOn(a, h.onVoter(deliver), h.recordDelivery)
+	api.HandleOn(a, h.onVoter(staff.CreateRoute("/motions/{id}/voters/{voter_id}/visits", tag,
+		"record the outcome of a visit", model.VisitDoors)), h.recordVisit)
+	api.HandleOn(a, h.onVoter(staff.DeleteRoute("/motions/{id}/voters/{voter_id}/visits/{visit_id}", tag,
+		"take back a visit that one noted by mistake", model.VisitDoors)), h.takeBackVisit)
+	api.HandleOn(a, h.onVoter(staff.CreateRoute("/motions/{id}/voters/{voter_id}/deliveries", tag,
+		"record how a voter was given the ballot", model.VisitDoors)), h.recordDelivery)
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/contacts", tag,
 		"visits and deliveries at a door",
 		model.VisitDoors)), h.showContacts)
@@ -33,9 +27,8 @@ func (h *handlers) registerDoors(a *api.API) {
 		"the door plan of a building: who took part, without their choices", model.ReadVoters)), h.doorPlan)
 	api.Handle(a, staff.GetRoute("/grid-members", tag, "list the grid workers of one's area, with their buildings",
 		model.AssignGrid), h.listGrid)
-	assign := api.On(staff.NewRoute(http.MethodPut, "/grid-members/{id}/buildings", tag,
-		"assign buildings to a grid worker", model.AssignGrid), api.ByID(h.Voting.Doors.FindGridMember))
-	api.HandleOn(a, assign, h.assignGrid)
+	api.HandleOn(a, api.On(staff.PutRoute("/grid-members/{id}/buildings", tag, "assign buildings to a grid worker",
+		model.AssignGrid), api.ByID(h.Voting.Doors.FindGridMember)), h.assignGrid)
 }
 
 type visitedBody struct {

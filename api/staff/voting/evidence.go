@@ -23,9 +23,8 @@ func (h *handlers) registerEvidenceRequests(a *api.API, tag string) {
 	const path = "/motions/{id}/evidence-requests"
 	list := staff.GetRoute(path, tag, "owners' requests for the evidence, the open ones first", model.AnswerEvidence)
 	api.Handle(a, h.onMotion(list), h.listEvidenceRequests)
-	answer := staff.PostRoute(path+"/{request_id}/answer", tag, "grant or refuse a request for the evidence; logged",
-		model.AnswerEvidence)
-	api.HandleOn(a, h.onMotion(staff.WithStatusNoContent(answer)), h.answerEvidenceRequest)
+	api.HandleOn(a, h.onMotion(staff.PostRoute(path+"/{request_id}/answer", tag,
+		"grant or refuse a request for the evidence; logged", model.AnswerEvidence)), h.answerEvidenceRequest)
 }
 
 func (h *handlers) listEvidenceRequests(ctx context.Context, in *struct {

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -13,10 +12,8 @@ import (
 
 func (h *handlers) registerGrants(a *api.API) {
 	const tag = "委托"
-	enter := staff.PostRoute("/grants", tag, "register a signed power of attorney with its photo; a second person decides",
-		model.CheckPaper)
-	enter.Status = http.StatusCreated
-	api.Handle(a, enter, h.enterGrant)
+	api.Handle(a, staff.CreateRoute("/grants", tag,
+		"register a signed power of attorney with its photo; a second person decides", model.CheckPaper), h.enterGrant)
 	api.Handle(a, staff.GetRoute("/grants", tag, "powers of attorney on paper", model.CheckPaper), h.listGrants)
 	api.Handle(a, h.onGrant(staff.PostRoute("/grants/{id}/approve", tag,
 		"approve a power of attorney, so that the agent may vote", model.CheckPaper)), h.approveGrant)

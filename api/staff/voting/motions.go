@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"time"
 
@@ -163,21 +162,18 @@ type MotionPath struct {
 
 func (h *handlers) registerMotions(a *api.API) {
 	const tag = "表决管理"
-	created := staff.PostRoute("/motions", tag, "draft a motion", model.DraftMotions)
-	created.Status = http.StatusCreated
-	api.Handle(a, created, h.writeMotion)
+	api.Handle(a, staff.CreateRoute("/motions", tag, "draft a motion", model.DraftMotions), h.writeMotion)
 	api.Handle(a, staff.GetRoute("/motions", tag, "motions of one's area", model.ReadMotions), h.listMotions)
-	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}/silence-rule", tag,
+	api.Handle(a, h.onMotion(staff.PutRoute("/motions/{id}/silence-rule", tag,
 		"set the estate's rule that non-voters follow the majority; it is shown beside the result and never decides it",
 		model.ConductMotions)), h.setSilence)
 	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)), h.showMotion)
-	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodPut, "/motions/{id}", tag, "replace a motion's draft",
+	api.Handle(a, h.onMotion(staff.PutRoute("/motions/{id}", tag, "replace a motion's draft",
 		model.DraftMotions)), h.rewriteMotion)
-	discard := h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}", tag, "delete a draft", model.DraftMotions))
-	discard.Status = http.StatusNoContent
+	discard := h.onMotion(staff.DeleteRoute("/motions/{id}", tag, "delete a draft", model.DraftMotions))
 	api.Handle(a, discard, h.discardMotion)
-	copied := h.onMotion(staff.PostRoute("/motions/{id}/copy", tag, "copy a motion into a new draft", model.DraftMotions))
-	copied.Status = http.StatusCreated
+	copied := h.onMotion(staff.CreateRoute("/motions/{id}/copy", tag, "copy a motion into a new draft",
+		model.DraftMotions))
 	api.Handle(a, copied, h.copyMotion)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag,
 		"the checks before publishing: what blocks it, and warnings",

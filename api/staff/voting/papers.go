@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -31,10 +30,8 @@ func (h *handlers) registerPapers(a *api.API) {
 	api.Handle(a, h.onVoter(staff.GetRoute("/motions/{id}/ballots/{voter_id}/scans/{file_id}", tag,
 		"a scan of a voter's paper",
 		model.CheckPaper)), h.showScan)
-	receive := staff.PostRoute("/motions/{id}/receipts", tag, "record in the receipt log that paper ballots came in",
-		model.EnterPaper)
-	receive.Status = http.StatusCreated
-	api.Handle(a, h.onMotion(receive), h.receivePapers)
+	api.Handle(a, h.onMotion(staff.CreateRoute("/motions/{id}/receipts", tag,
+		"record in the receipt log that paper ballots came in", model.EnterPaper)), h.receivePapers)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
 		"strike a line of the receipt log; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the receipt log of paper ballots",
@@ -42,10 +39,9 @@ func (h *handlers) registerPapers(a *api.API) {
 		h.receivedPapers)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/scrutineers", tag,
 		"list the scrutineers: owners who check papers", model.ConductMotions)), h.listScrutineers)
-	name := staff.PostRoute("/motions/{id}/scrutineers", tag, "name an owner as a scrutineer", model.ConductMotions)
-	name.Status = http.StatusCreated
+	name := staff.CreateRoute("/motions/{id}/scrutineers", tag, "name an owner as a scrutineer", model.ConductMotions)
 	api.Handle(a, h.onMotion(name), h.nameScrutineer)
-	api.Handle(a, h.onMotion(staff.NewRoute(http.MethodDelete, "/motions/{id}/scrutineers/{resident_id}", tag,
+	api.Handle(a, h.onMotion(staff.DeleteRoute("/motions/{id}/scrutineers/{resident_id}", tag,
 		"remove a scrutineer", model.ConductMotions)), h.dismissScrutineer)
 }
 

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -23,10 +22,8 @@ func (h *handlers) registerPaperwork(a *api.API) {
 		"how many papers printing would make, and characters that the font lacks", model.PrintPapers)), h.checkPrinting)
 	api.HandleOn(a, h.onVoter(staff.GetRoute("/motions/{id}/voters/{voter_id}/paper", tag,
 		"the questions on a voter's paper, for entering it without its code", model.EnterPaper)), h.showBlankPaper)
-	record := h.onVoter(staff.NewRoute(http.MethodPut, "/motions/{id}/ballots/{voter_id}/reading", tag,
-		"record that the checker reads a paper differently from its entry", model.CheckPaper))
-	record.Status = http.StatusNoContent
-	api.Handle(a, record, h.recordReading)
+	api.Handle(a, h.onVoter(staff.PutRoute("/motions/{id}/ballots/{voter_id}/reading", tag,
+		"record that the checker reads a paper differently from its entry", model.CheckPaper)), h.recordReading)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/readings", tag,
 		"list papers that the checker read differently; without the right to check, only one's own entries",
 		model.EnterPaper)), h.listReadings)

@@ -3,7 +3,6 @@ package voting
 import (
 	"context"
 	"io"
-	"net/http"
 	"slices"
 	"time"
 
@@ -28,9 +27,9 @@ func (h *handlers) registerService(a *api.API) {
 		"each voter's last contact and next action, in the order of work", model.ConductMotions)), h.listHouseholds)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/service/announcement-preview", tag,
 		"preview the public notice to voters who were not served their ballot", model.ConductMotions)), h.previewAnnouncement)
-	announce := staff.PostRoute("/motions/{id}/service/announcements", tag,
+	announce := staff.CreateRoute("/motions/{id}/service/announcements", tag,
 		"publish the notice to voters who were not served their ballot", model.ConductMotions)
-	announce.Status, announce.MaxBody = http.StatusCreated, 1<<20
+	announce.MaxBody = 1 << 20
 	api.HandleOn(a, h.onMotion(announce), h.announceUnserved)
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/service-record.json", tag,
 		"the signed record of service, for gongdi verify --service", model.ExportResult)), h.writeServiceRecord)

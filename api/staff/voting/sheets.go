@@ -38,12 +38,10 @@ func (h *handlers) registerSheets(a *api.API) {
 		model.PrintPapers)), h.writeAuthorisation)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/specimen.pdf", tag,
 		"a specimen of the ballot, or the notice; also of a draft, A4", model.DraftMotions)), h.writeSpecimen)
-	show := api.On(staff.GetRoute("/sheets/{code}", tag, "look up a printed ballot paper by its code",
-		model.EnterPaper), h.findSheet)
-	api.HandleOn(a, show, h.showSheet)
-	enter := api.On(staff.PostRoute("/sheets/{code}", tag, "enter all answers on a printed paper, by its code",
-		model.EnterPaper), h.findSheet)
-	api.HandleOn(a, enter, h.enterSheet)
+	api.HandleOn(a, api.On(staff.GetRoute("/sheets/{code}", tag, "look up a printed ballot paper by its code",
+		model.EnterPaper), h.findSheet), h.showSheet)
+	api.HandleOn(a, api.On(staff.PostRoute("/sheets/{code}", tag, "enter all answers on a printed paper, by its code",
+		model.EnterPaper), h.findSheet), h.enterSheet)
 }
 
 type foundSheet struct {

@@ -2,7 +2,6 @@ package voting
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"gongdi/api"
@@ -18,10 +17,8 @@ func (h *handlers) registerWriteOffs(a *api.API) {
 		h.writeOff)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/write-offs/{write_off_id}/confirm", tag,
 		"confirm a colleague's write-off", model.CheckPaper)), h.confirmWriteOff)
-	withdraw := staff.NewRoute(http.MethodDelete, "/motions/{id}/write-offs/{write_off_id}", tag,
-		"withdraw a write-off, so that the seal waits for its papers again", model.CheckPaper)
-	withdraw.Status = http.StatusNoContent
-	api.Handle(a, h.onMotion(withdraw), h.withdrawWriteOff)
+	api.Handle(a, h.onMotion(staff.DeleteRoute("/motions/{id}/write-offs/{write_off_id}", tag,
+		"withdraw a write-off, so that the seal waits for its papers again", model.CheckPaper)), h.withdrawWriteOff)
 }
 
 // StatementBody says who stated that some papers will not be typed, and whether that takes effect.

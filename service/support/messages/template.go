@@ -7,7 +7,6 @@ import (
 	"errors"
 	"regexp"
 	"strings"
-	"time"
 	"unicode"
 
 	"gongdi/internal/store"
@@ -77,9 +76,6 @@ const (
 	usualRemark     = "请打开小程序查看"
 )
 
-// FormatInstant formats a time for the time and date fields of WeChat templates.
-func FormatInstant(t time.Time) string { return quantity.InstantWords(t) }
-
 // pageOf returns the mini-program page that tapping the message's push opens.
 func (t Template) pageOf(m *model.InboxMessage) string {
 	if m.Kind == BallotEntered || m.Kind == SignatureEntered || m.Kind == MoneyEntered || m.AboutType == "doubt" {
@@ -99,7 +95,7 @@ func (t Template) fillTemplate(m *model.InboxMessage) map[string]string {
 	if m.PushFields != "" && json.Unmarshal([]byte(m.PushFields), &values) != nil {
 		values = map[string]string{} // Another program wrote the row; fall back to the default values.
 	}
-	values["time"], values["remark"] = FormatInstant(m.At), usualRemark
+	values["time"], values["remark"] = quantity.InstantWords(m.At), usualRemark
 	if values["text"] == "" {
 		values["text"] = defaultPushText
 	}

@@ -7,6 +7,7 @@ import (
 	"unicode/utf8"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 )
 
 func TestTextsAreFittedToTheTypeOfTheirKey(t *testing.T) {
@@ -45,7 +46,7 @@ func TestATemplateIsFilledAndOpensItsPage(t *testing.T) {
 	s := Service{Templates: templates}
 	at := time.Date(2026, 11, 2, 4, 0, 0, 0, time.UTC)
 	closing := Notification{PushText: "四小时内截止", Fields: map[string]string{"title": strings.Repeat(`"`, 500),
-		"closes": FormatInstant(at)}}
+		"closes": quantity.InstantWords(at)}}
 	m := &model.InboxMessage{Kind: "motion_closing_4h", AboutID: "m1", At: at, PushFields: closing.pushFields()}
 	template, _ := s.templateOf(m.Kind)
 	data := template.fillTemplate(m)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"gongdi/internal/wechat"
+	"gongdi/model/quantity"
 )
 
 // TemplateOffer is one of the mini-program's WeChat message templates, as shown to an administrator who is choosing
@@ -69,7 +70,7 @@ func fillSamples(key, value string, now time.Time) []string {
 	const day = 24 * time.Hour
 	reminder := Notification{PushText: "两天内截止，您家还没有投票", Fields: map[string]string{
 		"title": "关于更换单元门的表决", "estate": "示例小区",
-		"opens": FormatInstant(now.Add(-5 * day)), "closes": FormatInstant(now.Add(2 * day)),
+		"opens": quantity.InstantWords(now.Add(-5 * day)), "closes": quantity.InstantWords(now.Add(2 * day)),
 	}}
 	answer := Notification{PushText: "您反映的事有答复了"}
 	template := Template{values: map[string]string{key: value}}

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
-	"gongdi/service/support/messages"
 	"gongdi/service/voting/motion"
 )
 
@@ -34,14 +34,14 @@ func (s *Service) DoorText(m *model.Motion) (doorcode.PosterContent, error) {
 	if namesItsSort.MatchString(m.Title) {
 		w.Sort = ""
 	}
-	closes := messages.FormatInstant(m.ClosesAt)
+	closes := quantity.InstantWords(m.ClosesAt)
 	switch m.StatusAt(s.Now()) {
 	case model.StatusDraft:
 		return w, motion.ErrNotPublished
 	case model.StatusCancelled:
 		return w, motion.ErrCalledOff
 	case model.StatusScheduled:
-		w.Lines, w.How = []string{messages.FormatInstant(m.OpensAt) + "开始，" + closes + "截止。"}, howToVote
+		w.Lines, w.How = []string{quantity.InstantWords(m.OpensAt) + "开始，" + closes + "截止。"}, howToVote
 	case model.StatusOpen:
 		w.Lines, w.How = []string{"请在" + closes + "以前提交意见。"}, howToVote
 	case model.StatusCounting:
