@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
 	"gongdi/service/support/identity"
@@ -20,12 +21,12 @@ import (
 )
 
 type handlers struct {
-	Services
+	app.Services
 	handleEvent func(ctx context.Context, e wechat.Event) error
 }
 
 // Register declares the routes of this package. handleEvent receives the events that WeChat pushes.
-func Register(a *api.API, s Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
+func Register(a *api.API, s app.Services, handleEvent func(ctx context.Context, e wechat.Event) error) {
 	h := &handlers{s, handleEvent}
 	api.Handle(a, getRoute("/privacy", "公开",
 		"the privacy notice: what data is kept about residents, and why"), h.showPrivacyNotice)

@@ -6,17 +6,18 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/body/votebody"
 	"gongdi/model"
 )
 
 type handlers struct {
-	Services
+	app.Services
 	tallies votebody.TallyPages
 }
 
 // Register declares all residents' routes.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s, tallies: votebody.TallyPages{ForResidents: true}}
 	h.registerSessions(a)
 	h.registerHome(a)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/api/app"
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/doorcode"
@@ -28,7 +29,7 @@ import (
 )
 
 // setHooks sets every hook, by which a service calls another that it cannot import. All services must exist by then.
-func (s *Services) setHooks() {
+func (s *Server) setHooks() {
 	s.Calendar.Hooks = calendar.Hooks{Changed: []calendar.Recompute{s.Notices.Recompute, s.Complaints.Recompute}}
 	s.Codes.Hooks = doorcode.Hooks{Telephone: s.Identity.TelephoneOf}
 	s.Collections.Hooks = collection.Hooks{ReadConsent: s.Projects.ReadSchemeConsent}
@@ -82,7 +83,7 @@ func (s *Services) setHooks() {
 }
 
 // checkHooks returns an error that names the hooks that are nil. Services call their hooks without checking.
-func checkHooks(s *Services) error {
+func checkHooks(s *app.Services) error {
 	var missing []string
 	for name, hook := range findHooks(s) {
 		if hook.IsZero() {
@@ -98,7 +99,7 @@ func checkHooks(s *Services) error {
 
 // findHooks returns the fields of the Hooks of the services, and of the services that those point to. A key reads like
 // "lifts.Hooks.Pledges".
-func findHooks(s *Services) map[string]reflect.Value {
+func findHooks(s *app.Services) map[string]reflect.Value {
 	hooks := map[string]reflect.Value{}
 	seen := map[any]bool{}
 	var visit func(service reflect.Value)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
+	"gongdi/api/app"
 	"gongdi/api/server"
 )
 
@@ -40,7 +41,7 @@ func isCallback(field reflect.StructField) bool {
 
 func TestNoServiceHasAHookOutsideItsHooks(t *testing.T) {
 	t.Parallel()
-	for service := range reflect.TypeFor[server.Services]().Fields() {
+	for service := range reflect.TypeFor[app.Services]().Fields() {
 		for field := range service.Type.Elem().Fields() {
 			if isCallback(field) {
 				t.Errorf("%s.%s belongs in Hooks, where the start checks it", service.Name, field.Name)

@@ -15,6 +15,7 @@ import (
 	"github.com/gin-gonic/gin"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/config"
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
@@ -45,6 +46,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/representation"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/reporting"
 	"gongdi/service/schemes"
 	"gongdi/service/support/audit"
@@ -96,7 +98,7 @@ type Platform interface {
 
 // Server holds the HTTP API and all services. Commands and jobs use the services directly, without a request.
 type Server struct {
-	Services
+	app.Services
 	API  *api.API
 	DB   *store.DB
 	keys *vault.Vault
@@ -202,6 +204,7 @@ func (s *Server) addRegistry(o Options) {
 		Endings:     s.Endings,
 	}
 	s.Imports, s.Bindings = &importing.Service{Service: s.Registry}, &binding.Service{Service: s.Registry}
+	s.Questions = &rollquestion.Service{Service: s.Registry}
 	s.Representations = &representation.Service{Service: s.Bindings}
 }
 

@@ -61,7 +61,7 @@ var layers = [][]string{
 	{"service/support/backup", "service/privacy"},
 	{"service/system", "service/events"},
 	{"config", "clients", "docs"},
-	{"api"},
+	{"api", "api/app"},
 	{"api/body"},
 	{"api/body/schemebody", "api/body/surveybody"},
 	{"api/body/votebody"},
@@ -160,7 +160,7 @@ func TestTheRootOfAPIKnowsNoSubject(t *testing.T) {
 		service, ours := strings.CutPrefix(pkg, "gongdi/")
 		if ours && strings.HasPrefix(service, "service/") && service != "service/support/drafts" &&
 			layerOf(service) > layerOf("service/support/identity") {
-			t.Errorf("api depends on %s; a body belongs in api/body, a service in its package's Services", service)
+			t.Errorf("api depends on %s; a body belongs in api/body, a service in api/app", service)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -14,12 +15,12 @@ import (
 	"gongdi/service/committees"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 const tag = "业主委员会"
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/committee",
 		"an estate's committees and groups with their members, the founding's progress, and open tasks"), h.showPage)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
 	"gongdi/model"
@@ -14,7 +15,7 @@ import (
 )
 
 // Register declares the correction and history routes for each kind of correctable record.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	add := func(path, table string, right model.Right, open corrections.Opener) handlers {
 		h := handlers{s, corrections.Kind{Table: table, Right: right, Open: open}}
 		path = "/" + path + "/{id}/corrections"
@@ -63,7 +64,7 @@ func Register(a *api.API, s Services) {
 }
 
 type handlers struct {
-	Services
+	app.Services
 	kind corrections.Kind
 }
 

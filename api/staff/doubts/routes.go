@@ -8,20 +8,14 @@ import (
 	"net/http"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
-	"gongdi/internal/files"
 	"gongdi/model"
 	"gongdi/service/doubts"
 	"gongdi/service/voting"
 )
 
-// Services holds the services that the routes of this package use.
-type Services struct {
-	Doubts *doubts.Service
-	Files  *files.Service
-}
-
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 const (
 	tag   = "待核实"
@@ -29,7 +23,7 @@ const (
 )
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	byID := api.ByID(h.Doubts.FindForStaff)
 	api.Handle(a, staff.GetRoute("/doubts", tag,

@@ -6,17 +6,18 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 type answer = api.Body[staff.EndingBody]
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	const tag, right = "变更登记", model.HandleEndings
 	h := &handlers{Services: s}
 	api.Handle(a, staff.GetRoute("/endings", tag, "list endings and corrections", right), h.list)

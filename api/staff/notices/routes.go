@@ -6,14 +6,15 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/body/noticebody"
 	"gongdi/model"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerCalendar(a)
 	h.registerNotices(a)

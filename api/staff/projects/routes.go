@@ -4,12 +4,13 @@ package projects
 
 import (
 	"gongdi/api"
+	"gongdi/api/app"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerCandidates(a)
 	h.registerProjects(a)

@@ -4,9 +4,10 @@ package reports
 
 import (
 	"gongdi/api"
+	"gongdi/api/app"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // IDPath is the path parameter of a route on one estate, export or joint meeting.
 type IDPath struct {
@@ -14,7 +15,7 @@ type IDPath struct {
 }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerTodo(a)
 	h.registerBoard(a)

@@ -7,6 +7,7 @@ import (
 	"io"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -29,10 +30,10 @@ type spread[T any] struct {
 	messages  func(context.Context, T, *Path) (*api.Body[mailingsBody], error)
 }
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	registerSpread(h, a, spread[*model.Motion]{
 		path: "/motions/{id}", tag: "表决管理", right: model.ReadVoters, load: api.ByID(h.Voting.FindForStaff),

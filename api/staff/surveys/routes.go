@@ -5,13 +5,14 @@ import (
 	"context"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/model"
 )
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerSurveys(a)
 	h.registerPapers(a)

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/support/backup"
@@ -16,10 +17,10 @@ import (
 
 const tag = "系统"
 
-type handlers struct{ Services }
+type handlers struct{ app.Services }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerPractice(a)
 	h.registerMiniProgram(a)

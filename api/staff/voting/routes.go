@@ -3,17 +3,18 @@ package voting
 
 import (
 	"gongdi/api"
+	"gongdi/api/app"
 	"gongdi/api/body/votebody"
 	"gongdi/model"
 )
 
 type handlers struct {
-	Services
+	app.Services
 	tallies votebody.TallyPages
 }
 
 // Register declares the routes of this package.
-func Register(a *api.API, s Services) {
+func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	h.registerMotions(a)
 	h.registerAssemblies(a)

@@ -1,4 +1,5 @@
-package server
+// Package app declares the services that the handlers, commands and jobs share.
+package app
 
 import (
 	"gongdi/internal/files"
@@ -22,6 +23,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/representation"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/reporting"
 	"gongdi/service/schemes"
 	"gongdi/service/support/audit"
@@ -42,7 +44,7 @@ import (
 	"gongdi/service/waiting"
 )
 
-// Services holds the application's services that routes, commands and jobs share. New creates each of them once.
+// Services holds the application's services. server.New creates each of them once.
 type Services struct {
 	Assessment      *assessment.Service
 	Audit           *audit.Log
@@ -71,6 +73,7 @@ type Services struct {
 	PhoneChecks     *phonecheck.Service
 	Outside         *outside.Service
 	Projects        *projects.Service
+	Questions       *rollquestion.Service
 	Registry        *registry.Service
 	Imports         *importing.Service
 	Bindings        *binding.Service
