@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
 	"gongdi/model/rule/collect"
@@ -32,6 +33,7 @@ import (
 	"gongdi/service/projects"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/registry/rollquestion"
 	findings "gongdi/service/registry/roster"
 	"gongdi/service/reporting"
 	"gongdi/service/support/audit"
@@ -51,11 +53,7 @@ type WordList []Word
 
 // Codes returns the list's codes without their labels.
 func (l WordList) Codes() []string {
-	codes := make([]string, 0, len(l))
-	for _, w := range l {
-		codes = append(codes, w.Code)
-	}
-	return codes
+	return slicex.Map(l, func(w Word) string { return w.Code })
 }
 
 // MarshalJSON writes the list as a JSON object that maps codes to labels, in the list's order.
@@ -126,10 +124,7 @@ func Words() map[string]WordList {
 var labelsByList = sync.OnceValue(func() map[string]map[string]string {
 	lists := map[string]map[string]string{}
 	for name, list := range Words() {
-		lists[name] = map[string]string{}
-		for _, w := range list {
-			lists[name][w.Code] = w.Text
-		}
+		lists[name] = slicex.ToMap(list, func(w Word) (string, string) { return w.Code, w.Text })
 	}
 	return lists
 })
@@ -141,9 +136,7 @@ func homeWords() map[string]WordList {
 		"binding_seen": sortWords(binding.SeenWords),
 		"binding_queue": sortWords(map[string]string{"unlisted": "待改名册", "review": "待复核", "decided": "已办理",
 			"to_answer": "只为作答"}),
-		"roll_question": listOf([]word[model.RollQuestionKind]{
-			{model.AskSameOwner, "同一业主"}, {model.AskCommonRoom, "公共用房"}, {model.AskIsOwner, "产权人"},
-		}),
+		"roll_question": sortWords(rollquestion.KindWords, model.AskSameOwner),
 		"area_source": listOf([]word[model.AreaSource]{
 			{model.AreaRegistered, "登记"}, {model.AreaSurveyed, "实测"}, {model.AreaContracted, "合同"},
 			{model.AreaDeclared, "申报"},
@@ -312,9 +305,7 @@ func contestWords() map[string]WordList {
 			{model.RefScheme, "改造方案"}, {model.RefLiftPlan, "加梯方案"}, {model.RefCompany, "物业服务企业"},
 			{model.RefMode, "管理方式"},
 		}),
-		"option_standing": listOf([]word[vote.OptionStanding]{
-			{vote.Elected, "当选"}, {vote.Alternate, "候补"}, {vote.Tied, "票数相同"}, {vote.NotElected, "未当选"},
-		}),
+		"option_standing": sortWords(committees.StandingWords, vote.Elected, vote.Alternate, vote.Tied),
 		"paper_fault": wordsOfRows(model.EnterableInvalidReasons,
 			func(r model.InvalidReason) (string, string) { return string(r), voting.InvalidWords[r] }),
 	}
@@ -328,7 +319,7 @@ func noticeWords() map[string]WordList {
 			{model.ToBuilding, "一栋楼"}, {model.ToUnit, "一个单元"},
 		}),
 		"grade":        wordsOfRows(opinion.Grades, func(g opinion.Option) (string, string) { return g.Code, g.Label }),
-		"meeting_kind": listOf([]word[model.MeetingKind]{{model.Mobilisation, "动员会"}, {model.Council, "居民议事会"}}),
+		"meeting_kind": sortWords(notices.MeetingWords, model.Mobilisation),
 		"meeting_status": listOf([]word[model.MeetingStatus]{
 			{model.MeetingCalled, "未开始"}, {model.MeetingUnderWay, "进行中"}, {model.MeetingOver, "已结束"},
 			{model.MeetingCancelled, "已取消"},
@@ -503,13 +494,11 @@ func worksWords() map[string]WordList {
 		milestones = append(milestones, Word{string(m.Milestone), m.Name})
 	}
 	return map[string]WordList{
-		"acceptance_result": listOf([]word[model.AcceptanceResult]{
-			{model.Qualified, "合格"}, {model.ToRectify, "整改后复验"},
-		}),
-		"aspect":       wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
-		"body_kind":    listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
-		"change":       listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
-		"estate_stage": sortWords(project.StageNames, project.Stages...),
+		"acceptance_result": sortWords(projects.ResultWords),
+		"aspect":            wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
+		"body_kind":         listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
+		"change":            listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
+		"estate_stage":      sortWords(project.StageNames, project.Stages...),
 		"eligibility": listOf([]word[project.Verdict]{
 			{project.Eligible, "符合"}, {project.Incomplete, "待排查"}, {project.NotEligible, "不符合"},
 			{project.Excluded, "不在范围内"},

@@ -200,7 +200,8 @@ var (
 	outcomeWords = map[vote.Outcome]string{
 		vote.Passed: "通过", vote.NotPassed: "未通过", vote.Undetermined: "暂不能认定",
 	}
-	standingWords = map[vote.OptionStanding]string{
+	// StandingWords maps a candidate's standing in an election to its Chinese label.
+	StandingWords = map[vote.OptionStanding]string{
 		vote.Elected: "当选", vote.Alternate: "候补", vote.Tied: "票数相同", vote.NotElected: "未当选",
 	}
 )
@@ -223,7 +224,7 @@ func newQuestion(d *voting.Decided) document.FilingQuestion {
 		q.Lines = append(q.Lines, document.FilingLine{Label: label, Standing: standing, Heads: c.Heads, Area: c.Area})
 	}
 	for _, o := range d.Options {
-		standing := standingWords[o.Standing]
+		standing := StandingWords[o.Standing]
 		switch {
 		case d.Outcome == vote.Undetermined:
 			standing = ""

@@ -115,7 +115,7 @@ func (s *Service) notifyOfAcceptance(tx *gorm.DB, caller model.Caller, before *V
 	}
 	n := messages.Notification{Kind: "office_project_accepted", AboutType: "project", AboutID: before.ID,
 		PushText: "参与部门登记了工程验收",
-		Text:     "参与部门登记了" + before.Name + "的验收：" + a.On.Words() + "，" + resultWords[a.Result] + "。请登记居民代表参加的情况。"}
+		Text:     "参与部门登记了" + before.Name + "的验收：" + a.On.Words() + "，" + ResultWords[a.Result] + "。请登记居民代表参加的情况。"}
 	if err := messages.NotifyDesks(tx, []string{model.StreetDepartment}, before.AreaCode, n, s.Now()); err != nil {
 		return err
 	}

@@ -114,7 +114,7 @@ var sections = slices.Concat([]section{{"基本情况", []column{
 	textColumn("监理单位", 20, 100, func(e *Entry) *string { return &e.Supervisor }),
 	textColumn("设计单位", 20, 100, func(e *Entry) *string { return &e.Designer }),
 }}, {"居民意见", consentColumns}, {"验收和问题", []column{
-	{"验收结论", nil, 10, func(v *View) any { return resultWords[v.Result] }, nil},
+	{"验收结论", nil, 10, func(v *View) any { return ResultWords[v.Result] }, nil},
 	{"未销号问题", nil, 10, func(v *View) any { return int64(v.OpenProblems) }, nil},
 	{"当前步骤", nil, 14, func(v *View) any { return v.StatusWords() }, nil},
 	{"县级放行", nil, 30, func(v *View) any { return describeWaivers(v) }, nil},
@@ -153,8 +153,9 @@ func (c column) isNothing(cell workbook.Cell) bool {
 }
 
 var (
-	fundWords   = map[model.FundState]string{model.HasFund: "有", model.HasNoFund: "无"}
-	resultWords = map[model.AcceptanceResult]string{model.Qualified: "合格", model.ToRectify: "整改后复验"}
+	fundWords = map[model.FundState]string{model.HasFund: "有", model.HasNoFund: "无"}
+	// ResultWords maps each result of an acceptance (验收) to its Chinese label.
+	ResultWords = map[model.AcceptanceResult]string{model.Qualified: "合格", model.ToRectify: "整改后复验"}
 )
 
 // consentColumns are the project ledger's (项目台账) columns for the results of residents' votes and surveys. For a running

@@ -51,7 +51,7 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 		}
 	}
 	values.Add("contractor_telephone", "施工现场电话", v.ContractorPhone)
-	values.Add("result", "验收结论", resultWords[v.Result])
+	values.Add("result", "验收结论", ResultWords[v.Result])
 	values.Add("opinion", "验收意见", v.Opinion)
 	values.Add("reported_on", "验收上报日期", v.ReportedOn)
 	values.Add("receiver", "接收单位", v.Receiver)

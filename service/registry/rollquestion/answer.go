@@ -134,7 +134,8 @@ func (r *answering) insertSameOwner(ids []string, yes bool) error {
 	return r.insertAnswer(rows...)
 }
 
-var kindWords = map[model.RollQuestionKind]string{
+// KindWords maps each kind of question to its Chinese label.
+var KindWords = map[model.RollQuestionKind]string{
 	model.AskSameOwner: "同一业主", model.AskCommonRoom: "公共用房", model.AskIsOwner: "产权人",
 }
 
@@ -156,7 +157,7 @@ func (r *answering) insertAnswer(rows ...model.RollAnswer) error {
 		words = "是"
 	}
 	slices.Sort(labels)
-	r.log = append(r.log, words+kindWords[rows[0].Kind]+"："+strings.Join(labels, "、"))
+	r.log = append(r.log, words+KindWords[rows[0].Kind]+"："+strings.Join(labels, "、"))
 	if err := store.InsertAll(r.tx, rows); err != nil {
 		return fmt.Errorf("store a roll answer: %w", err)
 	}
