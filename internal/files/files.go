@@ -286,9 +286,8 @@ const (
 // before the row, so that an interrupted run can be continued from the remaining rows.
 func (s *Service) RemoveUnused(ctx context.Context) error {
 	before := s.Now().Add(-looseFor)
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(giveUpLoose, discarded, before).Error })
-	if err != nil {
-		return fmt.Errorf("give up loose uploads: %w", err)
+	if err := store.ExecInTx(ctx, s.DB, "give up loose uploads", giveUpLoose, discarded, before); err != nil {
+		return err
 	}
 	var ids []string
 	if err := s.DB.Read(ctx).Raw(discardedFiles, discarded).Scan(&ids).Error; err != nil {
@@ -298,9 +297,8 @@ func (s *Service) RemoveUnused(ctx context.Context) error {
 		if err := errors.Join(s.Storage.Remove(ctx, thumbID(id)), s.Storage.Remove(ctx, id)); err != nil {
 			return err
 		}
-		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec("DELETE FROM files WHERE id = ?", id).Error })
-		if err != nil {
-			return fmt.Errorf("forget upload %s: %w", id, err)
+		if err := store.ExecInTx(ctx, s.DB, "forget upload "+id, "DELETE FROM files WHERE id = ?", id); err != nil {
+			return err
 		}
 	}
 	return nil

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -61,7 +59,5 @@ func (s *Service) CheckRoom() error {
 
 // discardUpload marks an upload as discarded, so that a later clean-up removes it.
 func (s *Service) discardUpload(ctx context.Context, id string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("UPDATE files SET about_type = ? WHERE id = ?", discarded, id).Error
-	})
+	return store.ExecInTx(ctx, s.DB, "discard upload "+id, "UPDATE files SET about_type = ? WHERE id = ?", discarded, id)
 }

@@ -104,7 +104,5 @@ func recallOutcome[T any](ctx context.Context, db *DB, key IdempotencyKey, out T
 // DeleteIdempotencyKeys deletes the idempotency keys stored before the given time. A client that has not retried by
 // then is not expected to.
 func DeleteIdempotencyKeys(ctx context.Context, db *DB, before time.Time) error {
-	return Tx(ctx, db, func(tx *gorm.DB) error {
-		return tx.Exec("DELETE FROM idempotency_keys WHERE created_at < ?", before.UTC()).Error
-	})
+	return ExecInTx(ctx, db, "delete idempotency keys", "DELETE FROM idempotency_keys WHERE created_at < ?", before.UTC())
 }

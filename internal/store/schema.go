@@ -114,11 +114,10 @@ func (d *DB) declareCompatibility(ctx context.Context, version int64) error {
 	if err := d.write.WithContext(ctx).Exec(createCompatibility).Error; err != nil {
 		return fmt.Errorf("create table %s: %w", compatibilityTable, err)
 	}
-	err = Tx(ctx, d, func(tx *gorm.DB) error {
-		return tx.Exec("INSERT INTO "+compatibilityTable+" (version, oldest_program) VALUES (?, ?)", version, oldest).Error
-	})
-	if err != nil && !errors.Is(err, gorm.ErrDuplicatedKey) {
-		return fmt.Errorf("declare which programs may serve the schema: %w", err)
+	err = ExecInTx(ctx, d, "declare which programs may serve the schema",
+		"INSERT INTO "+compatibilityTable+" (version, oldest_program) VALUES (?, ?)", version, oldest)
+	if errors.Is(err, gorm.ErrDuplicatedKey) {
+		return nil
 	}
-	return nil
+	return err
 }

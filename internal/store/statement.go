@@ -1,6 +1,7 @@
 package store
 
 import (
+	"context"
 	"fmt"
 	"slices"
 
@@ -48,6 +49,14 @@ func First[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 // Exec runs a statement. The second argument says in error messages what it does.
 func Exec(tx *gorm.DB, action, statement string, args ...any) error {
 	if err := tx.Exec(statement, args...).Error; err != nil {
+		return fmt.Errorf("%s: %w", action, err)
+	}
+	return nil
+}
+
+// ExecInTx is Exec in a transaction of its own.
+func ExecInTx(ctx context.Context, db *DB, action, statement string, args ...any) error {
+	if err := Tx(ctx, db, func(tx *gorm.DB) error { return tx.Exec(statement, args...).Error }); err != nil {
 		return fmt.Errorf("%s: %w", action, err)
 	}
 	return nil

@@ -119,10 +119,9 @@ func (s *Service) requestIfSetUp(ctx context.Context, caller model.Caller) error
 // MarkRestored corrects the backup history after a restore. An automatic backup copies the database while its own
 // history entry still says "running". MarkRestored changes that entry's state to "restored".
 func (s *Service) MarkRestored(ctx context.Context, from RestorePoint) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("UPDATE backups SET state = ?, path = ? WHERE state = ? AND alive_at > ?", model.BackupRestored,
-			store.Truncate(from.Name, 1000), model.BackupRunning, from.At.Add(-deadAfter).UTC()).Error
-	})
+	const update = "UPDATE backups SET state = ?, path = ? WHERE state = ? AND alive_at > ?"
+	return store.ExecInTx(ctx, s.DB, "mark the restored backup", update, model.BackupRestored,
+		store.Truncate(from.Name, 1000), model.BackupRunning, from.At.Add(-deadAfter).UTC())
 }
 
 // ResumeAfterRestore requests the first backup after a restore. It first expires any backup or copy that the database

@@ -67,17 +67,14 @@ func (s *Service) MaintainSessions(ctx context.Context) error {
 	if err := s.noteUses(ctx); err != nil {
 		return fmt.Errorf("note the use of sessions: %w", err)
 	}
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("DELETE FROM sessions WHERE expires_at <= ?", s.Now()).Error
-	})
+	err := store.ExecInTx(ctx, s.DB, "drop ended sessions", "DELETE FROM sessions WHERE expires_at <= ?", s.Now())
 	if err != nil {
-		return fmt.Errorf("drop ended sessions: %w", err)
+		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("DELETE FROM failures WHERE at <= ?", s.Now().Add(-failuresFor)).Error
-	})
+	err = store.ExecInTx(ctx, s.DB, "drop old wrong tries", "DELETE FROM failures WHERE at <= ?",
+		s.Now().Add(-failuresFor))
 	if err != nil {
-		return fmt.Errorf("drop old wrong tries: %w", err)
+		return err
 	}
 	return s.deleteLoginStates(ctx)
 }

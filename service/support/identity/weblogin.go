@@ -118,11 +118,6 @@ func (s *Service) useLoginState(ctx context.Context, state, tokenHash string, un
 // deleteLoginStates deletes used OAuth states that have been expired for so long that no replica accepts them, even one
 // whose clock is behind.
 func (s *Service) deleteLoginStates(ctx context.Context) error {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("DELETE FROM used_login_states WHERE expires_at < ?", s.Now().Add(-WebLoginLife)).Error
-	})
-	if err != nil {
-		return fmt.Errorf("delete expired log-in states: %w", err)
-	}
-	return nil
+	return store.ExecInTx(ctx, s.DB, "delete expired log-in states", "DELETE FROM used_login_states WHERE expires_at < ?",
+		s.Now().Add(-WebLoginLife))
 }

@@ -223,9 +223,7 @@ func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) 
 
 // MarkRead marks a message as read. Only the time of the first reading is stored.
 func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return store.Exec(tx, "note that a message was read", markRead+ofReader(caller), s.Now(), id, caller.ID)
-	})
+	return store.ExecInTx(ctx, s.DB, "note that a message was read", markRead+ofReader(caller), s.Now(), id, caller.ID)
 }
 
 // MarkAllRead marks all messages now in the caller's inbox as read.

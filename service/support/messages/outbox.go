@@ -235,9 +235,7 @@ WHERE id = ? AND push_claim = ? AND push_state = 'sending'`
 func (s *Service) sendOne(ctx context.Context, l *pushMessage, until time.Time) error {
 	finish := context.WithoutCancel(ctx)
 	if ctx.Err() != nil || !s.Now().Before(until) {
-		return store.Tx(finish, s.DB, func(tx *gorm.DB) error {
-			return tx.Exec(giveBack, s.Now(), l.ID, l.PushClaim).Error
-		})
+		return store.ExecInTx(finish, s.DB, "release a message", giveBack, s.Now(), l.ID, l.PushClaim)
 	}
 	msgID, failed := s.Platform.Notify(finish, l.note)
 	now := s.Now()

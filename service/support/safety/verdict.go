@@ -101,8 +101,6 @@ func (s *Service) matchEvents(ctx context.Context) error {
 // DeleteOldEvents deletes the stored events pushed by WeChat once they are too old to be sent again or matched to a
 // content moderation request (内容审核).
 func (s *Service) DeleteOldEvents(ctx context.Context) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return store.Exec(tx, "forget events of the platform", "DELETE FROM platform_events WHERE at < ?",
-			s.Now().Add(-eventRetention))
-	})
+	return store.ExecInTx(ctx, s.DB, "forget events of the platform", "DELETE FROM platform_events WHERE at < ?",
+		s.Now().Add(-eventRetention))
 }

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"time"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 )
@@ -44,8 +42,6 @@ func (s *Service) EraseNumbers(ctx context.Context) error {
 	if err != nil || len(ids) == 0 {
 		return err
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec(`UPDATE sms_messages SET number = '', number_hash = id, serial_no = '', erase_after = NULL
-WHERE id IN ?`, ids).Error
-	})
+	return store.ExecInTx(ctx, s.DB, "erase the numbers of old SMS",
+		"UPDATE sms_messages SET number = '', number_hash = id, serial_no = '', erase_after = NULL WHERE id IN ?", ids)
 }
