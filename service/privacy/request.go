@@ -3,6 +3,7 @@ package privacy
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -58,11 +59,18 @@ func requestPapers(id string) model.About { return model.About{Type: "data_reque
 // PapersOf returns the key under which the files of a resident's data correction request are attached.
 func (s *Service) PapersOf(id string) model.About { return requestPapers(id) }
 
-// DecryptedRequest is a resident's data correction request, decrypted for staff.
-type DecryptedRequest struct {
-	model.DataRequest
-	Estate, Label, Said string
-	Papers              []string `gorm:"-"`
+// CorrectionRequest is a resident's data correction request, decrypted for staff.
+type CorrectionRequest struct {
+	ID         string                  `json:"id"`
+	PropertyID string                  `json:"property_id"`
+	Estate     string                  `json:"estate" doc:"the name of the home's estate"`
+	Label      string                  `json:"label"`
+	Words      string                  `json:"words"`
+	Files      []string                `json:"file_ids" gorm:"-"`
+	Status     model.DataRequestStatus `json:"status" enum:"@request_status"`
+	Answer     string                  `json:"answer,omitempty" gorm:"serializer:encrypted" vault:"data_request.answer"`
+	At         time.Time               `json:"at"`
+	AnsweredAt *time.Time              `json:"answered_at,omitempty"`
 }
 
 const requestsFrom = `FROM data_requests r JOIN properties p ON p.id = r.property_id
@@ -70,9 +78,9 @@ JOIN estates e ON e.id = p.estate_id WHERE r.area_code BETWEEN ? AND (? = '' OR 
 
 // Requests returns a page of the data correction requests in the caller's area, oldest first.
 func (s *Service) Requests(ctx context.Context, caller model.Caller, status model.DataRequestStatus, offset,
-	limit int) ([]DecryptedRequest, int64, error) {
+	limit int) ([]CorrectionRequest, int64, error) {
 	db := s.DB.Read(ctx)
-	rows, total, err := store.Page[DecryptedRequest](db, store.List{
+	rows, total, err := store.Page[CorrectionRequest](db, store.List{
 		Of: "requests", Columns: "r.*, e.name AS estate, p.label", From: requestsFrom, Order: "r.at, r.id",
 		Args: []any{access.Area(caller.AreaCode), status, status},
 	}, offset, limit)
@@ -81,19 +89,18 @@ func (s *Service) Requests(ctx context.Context, caller model.Caller, status mode
 	}
 	for i := range rows {
 		r := &rows[i]
-		if r.Said, err = s.Vault.Decrypt(requestWords, r.Words); err != nil {
+		if r.Words, err = s.Vault.Decrypt(requestWords, r.Words); err != nil {
 			return nil, 0, fmt.Errorf("read request %s: %w", r.ID, err)
 		}
-		r.Papers = []string{}
 	}
 	return rows, total, addPapers(db, rows)
 }
 
-func addPapers(db *gorm.DB, asked []DecryptedRequest) error {
-	ids := slicex.Map(asked, func(d DecryptedRequest) string { return d.ID })
+func addPapers(db *gorm.DB, asked []CorrectionRequest) error {
+	ids := slicex.Map(asked, func(d CorrectionRequest) string { return d.ID })
 	papers, err := files.IDsOf(db, requestPapers("").Type, ids)
 	for i := range asked {
-		asked[i].Papers = append(asked[i].Papers, papers[asked[i].ID]...)
+		asked[i].Files = papers[asked[i].ID]
 	}
 	return err
 }

@@ -12,16 +12,6 @@ import (
 	"gongdi/service/support/identity"
 )
 
-type areaBody struct {
-	Code     string         `json:"code"`
-	Name     string         `json:"name"`
-	Type     model.AreaType `json:"type" enum:"@area_type"`
-	Call     string         `json:"telephone,omitempty" doc:"the telephone number that the area's residents call"`
-	Address  string         `json:"address,omitempty" doc:"the address of the office that residents visit in person"`
-	Hours    string         `json:"hours,omitempty" doc:"the office's opening hours"`
-	Children []areaBody     `json:"children"`
-}
-
 type accountPath struct {
 	ID string `path:"id"`
 }
@@ -46,12 +36,15 @@ func (h *handlers) registerAccounts(a *api.API) {
 		"activate an account that another administrator created or reset", model.ManageAccounts)), h.confirmAccount)
 	api.Handle(a, staff.GetRoute("/areas", tag, "list the streets and communities of the caller's area",
 		model.ReadAreas), h.listAreas)
-	call := api.On(staff.PutRoute("/areas/{code}/telephone", tag,
-		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry),
-		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
-			return h.Identity.FindArea(ctx, caller, param("code"))
-		})
-	api.Handle(a, call, h.setContact)
+	api.Handle(a, h.onArea(staff.PutRoute("/areas/{code}/telephone", tag,
+		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)),
+		h.setContact)
+}
+
+func (h *handlers) onArea(r api.Route) api.RouteOn[*model.Area] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
+		return h.Identity.FindArea(ctx, caller, param("code"))
+	})
 }
 
 // onAccount extends the route with a loader for the staff account in the path, which must be in the caller's area.
@@ -59,20 +52,9 @@ func (h *handlers) onAccount(r api.Route) api.RouteOn[identity.Account] {
 	return api.On(r, api.ByID(h.Identity.AccountWithin))
 }
 
-func (h *handlers) createAccount(ctx context.Context, in *struct {
-	Body struct {
-		Username string     `json:"username" minLength:"2" maxLength:"64"`
-		Password string     `json:"password" minLength:"1"`
-		Role     model.Role `json:"role" enum:"@role"`
-		Area     string     `json:"area" minLength:"1" maxLength:"12"`
-		Dept     string     `json:"department,omitempty" maxLength:"32" doc:"for the role department: the code of the account's department"`
-		Name     string     `json:"name,omitempty" maxLength:"50"`
-	}
-}) (*api.Body[identity.Account], error) {
-	account, err := h.Identity.CreateStaff(ctx, api.Caller(ctx), identity.NewStaff{
-		Username: in.Body.Username, Password: in.Body.Password, Role: in.Body.Role, AreaCode: in.Body.Area,
-		Department: in.Body.Dept, Name: in.Body.Name,
-	})
+func (h *handlers) createAccount(ctx context.Context,
+	in *struct{ Body identity.NewStaff }) (*api.Body[identity.Account], error) {
+	account, err := h.Identity.CreateStaff(ctx, api.Caller(ctx), in.Body)
 	return api.Answer(account), err
 }
 
@@ -142,12 +124,9 @@ func (h *handlers) answerWithAccount(ctx context.Context, id string, err error) 
 	return api.Answer(account), err
 }
 
-func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]areaBody], error) {
+func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]identity.Division], error) {
 	tree, err := h.Identity.Areas(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newAreaBodies(tree)), nil
+	return api.Answer(tree), err
 }
 
 func (h *handlers) setContact(ctx context.Context, in *struct {
@@ -159,13 +138,4 @@ func (h *handlers) setContact(ctx context.Context, in *struct {
 	}
 }) (*api.Nothing, error) {
 	return nil, h.Identity.SetContact(ctx, api.Caller(ctx), in.Code, county.Contact(in.Body))
-}
-
-func newAreaBodies(parts []identity.Division) []areaBody {
-	bodies := make([]areaBody, 0, len(parts))
-	for _, d := range parts {
-		bodies = append(bodies, areaBody{Code: d.Code, Name: d.Name, Type: d.Type, Call: d.Telephone,
-			Address: d.Address, Hours: d.Hours, Children: newAreaBodies(d.Parts)})
-	}
-	return bodies
 }

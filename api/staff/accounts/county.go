@@ -18,9 +18,7 @@ func (h *handlers) registerCounty(a *api.API) {
 		model.ManageAreas), h.addArea)
 	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area, or set its telephone and address",
 		model.ManageAreas)
-	api.Handle(a, api.On(rename, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Area, error) {
-		return h.Identity.FindArea(ctx, caller, param("code"))
-	}), h.renameArea)
+	api.Handle(a, h.onArea(rename), h.renameArea)
 	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
 	api.Handle(a, staff.PutRoute("/county", tag, "set the county's profile", model.ManageCounty),
 		h.setProfile)
@@ -34,7 +32,7 @@ func (h *handlers) addArea(ctx context.Context, in *struct {
 		Code string `json:"code" maxLength:"20" doc:"the area code: nine digits for a street, twelve for a community"`
 		Name string `json:"name" maxLength:"100"`
 	}
-}) (*api.Body[areaBody], error) {
+}) (*api.Body[identity.Division], error) {
 	return answerWithArea(h.Identity.AddArea(ctx, api.Caller(ctx), in.Body.Code, in.Body.Name))
 }
 
@@ -45,7 +43,7 @@ func (h *handlers) renameArea(ctx context.Context, in *struct {
 		Telephone string `json:"telephone,omitempty" maxLength:"40" doc:"the telephone number that residents call; unchanged if omitted"`
 		Address   string `json:"address,omitempty" maxLength:"100" doc:"the address of the office; unchanged if omitted"`
 	}
-}) (*api.Body[areaBody], error) {
+}) (*api.Body[identity.Division], error) {
 	caller := api.Caller(ctx)
 	if in.Body.Telephone != "" || in.Body.Address != "" {
 		area, err := h.Identity.FindArea(ctx, caller, in.Code)
@@ -61,11 +59,8 @@ func (h *handlers) renameArea(ctx context.Context, in *struct {
 	return answerWithArea(h.Identity.RenameArea(ctx, caller, in.Code, in.Body.Name))
 }
 
-func answerWithArea(area model.Area, err error) (*api.Body[areaBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newAreaBodies([]identity.Division{{Area: area}})[0]), nil
+func answerWithArea(area model.Area, err error) (*api.Body[identity.Division], error) {
+	return api.Answer(identity.NewDivision(area)), err
 }
 
 // CountyProfile holds the settings that the county makes for all its streets.

@@ -2,7 +2,6 @@ package accounts
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -27,35 +26,11 @@ func (h *handlers) onRequest(r api.Route) api.Route {
 	return r
 }
 
-type requestBody struct {
-	ID         string                  `json:"id"`
-	PropertyID string                  `json:"property_id"`
-	Estate     string                  `json:"estate" doc:"the name of the home's estate"`
-	Label      string                  `json:"label"`
-	Words      string                  `json:"words"`
-	Files      []string                `json:"file_ids"`
-	Status     model.DataRequestStatus `json:"status" enum:"@request_status"`
-	Answer     string                  `json:"answer,omitempty"`
-	At         time.Time               `json:"at"`
-	AnsweredAt *time.Time              `json:"answered_at,omitempty"`
-}
-
-func newRequestBody(r privacy.DecryptedRequest) requestBody {
-	return requestBody{
-		ID: r.ID, PropertyID: r.PropertyID, Estate: r.Estate, Label: r.Label, Words: r.Said,
-		Files: r.Papers, Status: r.Status,
-		Answer: r.Answer,
-		At:     r.At, AnsweredAt: r.AnsweredAt,
-	}
-}
-
 func (h *handlers) listRequests(ctx context.Context, in *struct {
 	api.Page
 	Status model.DataRequestStatus `query:"status" enum:"@request_status"`
-}) (*api.Body[api.List[requestBody]], error) {
-	rows, total, err := h.Privacy.Requests(ctx, api.Caller(ctx), in.Status, in.Offset(),
-		in.PageSize)
-	return api.ConvertPage(rows, total, err, newRequestBody)
+}) (*api.Body[api.List[privacy.CorrectionRequest]], error) {
+	return api.AnswerPage(h.Privacy.Requests(ctx, api.Caller(ctx), in.Status, in.Offset(), in.PageSize))
 }
 
 func (h *handlers) answerRequest(ctx context.Context, in *struct {

@@ -16,14 +16,25 @@ import (
 
 // Division is an area with the areas directly below it, in the order of their codes.
 type Division struct {
-	model.Area
-	Parts []Division
+	Code      string         `json:"code"`
+	Name      string         `json:"name"`
+	Type      model.AreaType `json:"type" enum:"@area_type"`
+	Telephone string         `json:"telephone,omitempty" doc:"the telephone number that the area's residents call"`
+	Address   string         `json:"address,omitempty" doc:"the address of the office that residents visit in person"`
+	Hours     string         `json:"hours,omitempty" doc:"the office's opening hours"`
+	Parts     []Division     `json:"children"`
+}
+
+// NewDivision returns the view of an area with the given areas below it.
+func NewDivision(a model.Area, parts ...Division) Division {
+	return Division{Code: a.Code, Name: a.Name, Type: a.Type, Telephone: a.Telephone, Address: a.Address, Hours: a.Hours,
+		Parts: parts}
 }
 
 // Areas returns the tree of administrative areas (行政区划) from the caller's own area down.
 func (s *Service) Areas(ctx context.Context, caller model.Caller) ([]Division, error) {
 	if caller.Kind != model.StaffSession || caller.AreaCode == "" {
-		return nil, nil
+		return []Division{}, nil
 	}
 	var areas []model.Area
 	err := s.DB.Read(ctx).Where("code BETWEEN ?", access.Area(caller.AreaCode)).Order("code").Find(&areas).Error
@@ -43,7 +54,7 @@ func (s *Service) Areas(ctx context.Context, caller model.Caller) ([]Division, e
 func newDivisions(below map[string][]model.Area, parent string) []Division {
 	parts := make([]Division, 0, len(below[parent]))
 	for _, area := range below[parent] {
-		parts = append(parts, Division{Area: area, Parts: newDivisions(below, area.Code)})
+		parts = append(parts, NewDivision(area, newDivisions(below, area.Code)...))
 	}
 	return parts
 }

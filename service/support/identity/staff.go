@@ -29,14 +29,14 @@ var Console = model.Caller{Kind: "console"}
 
 // NewStaff is the input for creating a staff account.
 type NewStaff struct {
-	Username string
-	Role     model.Role
-	AreaCode string // must exist and lie within the creator's area
+	Username string     `json:"username" minLength:"2" maxLength:"64"`
+	Password string     `json:"password" minLength:"1"`
+	Role     model.Role `json:"role" enum:"@role"`
+	AreaCode string     `json:"area" minLength:"1" maxLength:"12"` // must exist and lie within the creator's area
 	// Department is, for the department role, the code of the department whose cases the account sees. Without it the
 	// account sees no cases.
-	Department string
-	Name       string // the person's name; may be empty
-	Password   string
+	Department string `json:"department,omitempty" maxLength:"32" doc:"for the role department: the code of the account's department"`
+	Name       string `json:"name,omitempty" maxLength:"50"` // the person's name; may be empty
 }
 
 var (
