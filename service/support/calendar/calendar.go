@@ -191,11 +191,7 @@ func replacedDays(db *gorm.DB, year int, days []model.Holiday) (rows []model.Hol
 }
 
 func datesOf(days []model.Holiday) []quantity.Date {
-	dates := make([]quantity.Date, 0, len(days))
-	for _, d := range days {
-		dates = append(dates, d.Day)
-	}
-	return dates
+	return slicex.Map(days, func(d model.Holiday) quantity.Date { return d.Day })
 }
 
 func replaceYear(tx *gorm.DB, year int, days []model.Holiday) (Change, error) {

@@ -3,6 +3,7 @@
 package drafts
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"database/sql"
@@ -77,14 +78,9 @@ func (k Kind) resolveID(db *gorm.DB, id string) (string, error) {
 	if k[0].table != Vote[0].table {
 		return id, nil
 	}
-	var found []string
-	if err := db.Raw("SELECT assembly_id FROM assembly_motions WHERE id = ?", id).Scan(&found).Error; err != nil {
-		return id, fmt.Errorf("find the assembly of motion %s: %w", id, err)
-	}
-	if len(found) == 0 {
-		return id, nil
-	}
-	return found[0], nil
+	assemblyID, err := store.Value[string](db, "the assembly of motion "+id,
+		"SELECT assembly_id FROM assembly_motions WHERE id = ?", id)
+	return cmp.Or(assemblyID, id), err
 }
 
 func (k Kind) digestCreated(tx *gorm.DB, outcome any) (string, error) {

@@ -89,12 +89,8 @@ func (s *Service) CountAccounts(ctx context.Context) (AccountCounts, error) {
 
 // CountUnconfirmed counts the accounts of the whole installation that wait for a second administrator.
 func (s *Service) CountUnconfirmed(ctx context.Context) (int64, error) {
-	var waiting int64
-	err := s.DB.Read(ctx).Model(&model.Staff{}).Where("disabled_at IS NULL AND unconfirmed_by <> ''").Count(&waiting).Error
-	if err != nil {
-		return 0, fmt.Errorf("count unconfirmed accounts: %w", err)
-	}
-	return waiting, nil
+	return store.Value[int64](s.DB.Read(ctx), "the count of unconfirmed accounts",
+		"SELECT COUNT(*) FROM staff WHERE disabled_at IS NULL AND unconfirmed_by <> ''")
 }
 
 func (s *Service) readAccount(ctx context.Context, id string) (model.Staff, error) {

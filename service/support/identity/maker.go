@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/support/county"
@@ -17,22 +18,19 @@ import (
 // person's name. The name is 系统 if there is no such account.
 func Maker(db *gorm.DB, v *vault.Vault, staffID string, at time.Time) (model.Provenance, error) {
 	from := model.Provenance{At: at, By: "系统"}
-	var rows []model.Staff
-	if err := db.Raw("SELECT * FROM staff WHERE id = ?", staffID).Scan(&rows).Error; err != nil {
-		return from, fmt.Errorf("find who makes a paper: %w", err)
+	account, err := store.First[model.Staff](db, "who makes a paper", "SELECT * FROM staff WHERE id = ?", staffID)
+	if err != nil || account == nil {
+		return from, err
 	}
-	if len(rows) == 0 {
-		return from, nil
-	}
-	name, err := v.Decrypt(staffName, rows[0].Name)
+	name, err := v.Decrypt(staffName, account.Name)
 	if err != nil {
 		return from, fmt.Errorf("read who makes a paper: %w", err)
 	}
 	var area model.Area
-	if err := db.Raw("SELECT * FROM areas WHERE code = ?", rows[0].AreaAt(at)).Scan(&area).Error; err != nil {
+	if err := db.Raw("SELECT * FROM areas WHERE code = ?", account.AreaAt(at)).Scan(&area).Error; err != nil {
 		return from, fmt.Errorf("find the office that makes a paper: %w", err)
 	}
-	from.By, from.Unit = area.Name+"　"+cmp.Or(name, rows[0].Username), area.Office()
+	from.By, from.Unit = area.Name+"　"+cmp.Or(name, account.Username), area.Office()
 	return from, nil
 }
 

@@ -21,20 +21,17 @@ const (
 // HandleEvent updates push consents or delivery states from a WeChat event. A consent that WeChat reports twice is
 // counted once. Events of an unknown user or of another kind are ignored. The event must have been verified.
 func (s *Service) HandleEvent(ctx context.Context, e wechat.Event) error {
-	var residents []string
 	query := "SELECT resident_id FROM wechat_accounts WHERE app_id = ? AND open_id = ?"
-	if err := s.DB.Read(ctx).Raw(query, s.AppID, e.From).Scan(&residents).Error; err != nil {
-		return fmt.Errorf("find whom an event is about: %w", err)
-	}
-	if len(residents) == 0 {
-		return nil
+	resident, err := store.Value[string](s.DB.Read(ctx), "whom an event is about", query, s.AppID, e.From)
+	if err != nil || resident == "" {
+		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		for i, item := range e.Items {
 			if _, ours := s.templateNamed(item.TemplateID); !ours {
 				continue
 			}
-			if err := s.applyEventItem(tx, residents[0], e, i); err != nil {
+			if err := s.applyEventItem(tx, resident, e, i); err != nil {
 				return err
 			}
 		}
@@ -94,8 +91,6 @@ func (s *Service) recordArrival(tx *gorm.DB, resident string, item wechat.Subscr
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := tx.Exec(setArrived, state, item.ErrorCode, item.MsgID, rows[0].ID).Error; err != nil {
-		return fmt.Errorf("note what became of message %s: %w", rows[0].ID, err)
-	}
-	return nil
+	return store.Exec(tx, "note what became of message "+rows[0].ID, setArrived, state, item.ErrorCode, item.MsgID,
+		rows[0].ID)
 }

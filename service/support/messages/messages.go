@@ -211,14 +211,11 @@ const (
 
 // CheckOwn returns a not-found error unless the message is in the caller's inbox.
 func (s *Service) CheckOwn(ctx context.Context, caller model.Caller, id string) error {
-	var n int64
-	if err := s.DB.Read(ctx).Raw(messageThere+ofReader(caller), id, caller.ID).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find a message: %w", err)
-	}
-	if n == 0 {
+	n, err := store.Value[int64](s.DB.Read(ctx), "message "+id, messageThere+ofReader(caller), id, caller.ID)
+	if err == nil && n == 0 {
 		return fault.ErrNotFound
 	}
-	return nil
+	return err
 }
 
 // MarkRead marks a message as read. Only the time of the first reading is stored.

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/wechat"
 	"gongdi/model/quantity"
 )
@@ -109,9 +110,7 @@ func proposeValues(t wechat.Template) map[string]string {
 // findTextKey returns the key of the WeChat template field that is best suited to hold a message's text, or "" if the
 // template has no field of type thing.
 func findTextKey(t wechat.Template) string {
-	things := slices.DeleteFunc(slices.Clone(t.Keywords), func(k wechat.Keyword) bool {
-		return typeOfKey(k.Key) != "thing"
-	})
+	things := slicex.Filter(t.Keywords, func(k wechat.Keyword) bool { return typeOfKey(k.Key) == "thing" })
 	if len(things) == 0 {
 		return ""
 	}

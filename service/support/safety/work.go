@@ -179,14 +179,14 @@ func (s *Service) changeCheck(ctx context.Context, id string, fn func(*model.Saf
 }
 
 func (s *Service) changeIn(tx *gorm.DB, id string, fn func(*model.SafetyCheck) bool) error {
-	var rows []model.SafetyCheck
-	if err := tx.Raw(s.DB.Locked(checkByID), id).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("hold check %s: %w", id, err)
+	c, err := store.First[model.SafetyCheck](tx, "check "+id, s.DB.Locked(checkByID), id)
+	if err != nil {
+		return err
 	}
-	if len(rows) == 0 || !fn(&rows[0]) {
+	if c == nil || !fn(c) {
 		return nil // replaced meanwhile, or nothing to do
 	}
-	if err := tx.Select("*").Where("id = ?", id).UpdateColumns(&rows[0]).Error; err != nil {
+	if err := tx.Select("*").Where("id = ?", id).UpdateColumns(c).Error; err != nil {
 		return fmt.Errorf("save check %s: %w", id, err)
 	}
 	return nil

@@ -6,7 +6,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
-	"fmt"
 	"strings"
 	"time"
 
@@ -71,17 +70,15 @@ const (
 
 // List returns the latest self-checks and all script errors.
 func (s *Service) List(ctx context.Context) (PhoneReports, error) {
-	all := PhoneReports{Clients: s.Clients}
-	err := s.DB.Read(ctx).Raw("SELECT * FROM phone_checks ORDER BY started_at DESC, id LIMIT ?", listedChecks).
-		Scan(&all.Checks).Error
+	db := s.DB.Read(ctx)
+	checks, err := store.All[PhoneCheck](db, "self-checks",
+		"SELECT * FROM phone_checks ORDER BY started_at DESC, id LIMIT ?", listedChecks)
 	if err != nil {
-		return all, fmt.Errorf("list self-checks: %w", err)
+		return PhoneReports{}, err
 	}
-	err = s.DB.Read(ctx).Raw("SELECT * FROM script_errors ORDER BY last_at DESC, id").Scan(&all.Errors).Error
-	if err != nil {
-		return all, fmt.Errorf("list script errors: %w", err)
-	}
-	return all, nil
+	scriptErrors, err := store.All[ScriptError](db, "script errors",
+		"SELECT * FROM script_errors ORDER BY last_at DESC, id")
+	return PhoneReports{Clients: s.Clients, Checks: checks, Errors: scriptErrors}, err
 }
 
 // DeleteExpired deletes the expired access codes of the phone self-check, and old self-check reports and script errors.
