@@ -495,10 +495,11 @@ func worksWords() map[string]WordList {
 	}
 	return map[string]WordList{
 		"acceptance_result": sortWords(projects.ResultWords),
-		"aspect":            wordsOfRows(project.Rules, func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
-		"body_kind":         listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
-		"change":            listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
-		"estate_stage":      sortWords(project.StageNames, project.Stages...),
+		"aspect": wordsOfRows(project.Rules,
+			func(r project.Rule) (string, string) { return string(r.Aspect), r.Name }),
+		"body_kind":    listOf([]word[model.BodyKind]{{model.Committee, "业主委员会"}, {model.SelfGroup, "居民自治小组"}}),
+		"change":       listOf([]word[string]{{"added", "新增"}, {"removed", "删除"}, {"changed", "修改"}}),
+		"estate_stage": sortWords(project.StageNames, project.Stages...),
 		"eligibility": listOf([]word[project.Verdict]{
 			{project.Eligible, "符合"}, {project.Incomplete, "待排查"}, {project.NotEligible, "不符合"},
 			{project.Excluded, "不在范围内"},
