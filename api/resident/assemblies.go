@@ -30,9 +30,7 @@ func (h *handlers) seesAssembly(ctx context.Context, caller model.Caller, param 
 	return motion.OnlyAssembly(h.seesMotion(ctx, caller, param))
 }
 
-func (h *handlers) showAssemblyTally(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[votebody.AssemblyTally], error) {
+func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[votebody.AssemblyTally], error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -47,9 +45,8 @@ type submittedBody struct {
 }
 
 func (h *handlers) castAssemblyBallot(ctx context.Context, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	Body    struct {
+	VoterPath
+	Body struct {
 		Answers []votebody.Mark `json:"answers" minItems:"1" maxItems:"12" doc:"one answer for each motion of the assembly"`
 		Comment string          `json:"comment,omitempty" maxLength:"500"`
 	}

@@ -3,6 +3,7 @@ package resident
 import (
 	"context"
 
+	"gongdi/api/body/votebody"
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
@@ -16,7 +17,7 @@ func (h *handlers) addLifts(ctx context.Context, m *model.Motion, ballots []ball
 		return err
 	}
 	for i := range ballots {
-		homes := slicex.ToMap(ballots[i].Properties, func(home propertyBody) (string, bool) { return home.ID, true })
+		homes := slicex.ToMap(ballots[i].Properties, func(home votebody.Home) (string, bool) { return home.ID, true })
 		ballots[i].Lifts = motion.LiftsOnBallot(lifts, homes)
 		if ballots[i].As != model.RelationTenant {
 			continue

@@ -23,9 +23,8 @@ type disputeBody struct {
 }
 
 func (h *handlers) disputeBallot(ctx context.Context, entitlement authority.Entitlement, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	Body    struct {
+	VoterPath
+	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }) (*api.Body[disputeBody], error) {
@@ -37,10 +36,7 @@ func (h *handlers) disputeBallot(ctx context.Context, entitlement authority.Enti
 	return api.Answer(disputeBody{ID: d.ID, Status: d.Status, OpenedAt: d.OpenedAt}), nil
 }
 
-func (h *handlers) withdrawDispute(ctx context.Context, entitlement authority.Entitlement, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-}) (*api.Nothing, error) {
-	return nil, h.Voting.Ballots.WithdrawDispute(ctx, api.Caller(ctx), entitlement,
-		in.ID, in.VoterID)
+func (h *handlers) withdrawDispute(ctx context.Context, entitlement authority.Entitlement,
+	in *VoterPath) (*api.Nothing, error) {
+	return nil, h.Voting.Ballots.WithdrawDispute(ctx, api.Caller(ctx), entitlement, in.ID, in.VoterID)
 }

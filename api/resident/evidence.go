@@ -14,11 +14,6 @@ type evidenceRequestBody struct {
 	Answer string               `json:"answer" doc:"the street office's reply to the request"`
 }
 
-// EvidencePath is the path parameter that identifies the motion whose evidence bundle (证据包) is requested.
-type EvidencePath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) registerEvidence(a *api.API) {
 	route := func(method, path, name string) api.Route {
 		r := newRoute(method, "/motions/{id}/"+path, "表决", name)
@@ -32,7 +27,7 @@ func (h *handlers) registerEvidence(a *api.API) {
 		h.writeEvidence)
 }
 
-func (h *handlers) showEvidenceRequest(ctx context.Context, in *EvidencePath) (*api.Body[evidenceRequestBody], error) {
+func (h *handlers) showEvidenceRequest(ctx context.Context, in *MotionPath) (*api.Body[evidenceRequestBody], error) {
 	r, err := h.Voting.Authority.FindEvidenceRequest(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
@@ -41,7 +36,7 @@ func (h *handlers) showEvidenceRequest(ctx context.Context, in *EvidencePath) (*
 }
 
 func (h *handlers) askForEvidence(ctx context.Context, in *struct {
-	EvidencePath
+	MotionPath
 	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
@@ -53,10 +48,10 @@ func (h *handlers) askForEvidence(ctx context.Context, in *struct {
 	if err := h.Voting.Authority.RequestEvidence(ctx, api.Caller(ctx), m, in.Body.Reason); err != nil {
 		return nil, err
 	}
-	return h.showEvidenceRequest(ctx, &in.EvidencePath)
+	return h.showEvidenceRequest(ctx, &in.MotionPath)
 }
 
-func (h *handlers) writeEvidence(ctx context.Context, in *EvidencePath) (*api.File, error) {
+func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
 	if _, err := h.Voting.EnsureSealed(ctx, in.ID); err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/service/voting/authority"
 )
@@ -33,7 +34,7 @@ type grantBody struct {
 	ID         string            `json:"id"`
 	As         string            `json:"as" enum:"@grant_side" doc:"the caller's role in the grant (委托): principal or agent"`
 	Status     model.GrantStatus `json:"status" enum:"@grant_status"`
-	Properties []propertyBody    `json:"properties"`
+	Properties []votebody.Home   `json:"properties"`
 	MotionID   string            `json:"motion_id,omitempty" doc:"the id of the motion that the grant covers; omitted if the grant covers every motion in its period"`
 	Scope      string            `json:"scope"`
 	From       time.Time         `json:"from"`
@@ -54,19 +55,14 @@ func (h *handlers) shownGrant(caller model.Caller, g authority.GrantDetails) gra
 	if running && !h.Voting.Now().Before(g.UntilAt) {
 		body.Status = "expired"
 	}
-	body.Properties = newPropertyBodies(g.Homes)
+	body.Properties = votebody.HomesOf(g.Homes)
 	return body
 }
 
 func (h *handlers) createGrant(ctx context.Context, in *struct {
-	Body struct {
-		VoterID    string    `json:"voter_id" minLength:"1" maxLength:"64"`
-		MotionID   string    `json:"motion_id,omitempty" maxLength:"64"`
-		AgentPhone string    `json:"agent_phone,omitempty" maxLength:"20" doc:"the agent's phone number; if given, only a resident who has verified this number may accept the grant"`
-		Until      time.Time `json:"until"`
-	}
+	Body authority.GrantRequest
 }) (*api.Body[grantBody], error) {
-	g, err := h.Voting.Authority.CreateGrant(ctx, api.Caller(ctx), authority.GrantRequest(in.Body))
+	g, err := h.Voting.Authority.CreateGrant(ctx, api.Caller(ctx), in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +85,7 @@ func (h *handlers) revokeGrant(ctx context.Context, in *struct {
 type invitationBody struct {
 	Status     model.GrantStatus `json:"status" enum:"offered,active"`
 	Estate     string            `json:"estate"`
-	Properties []propertyBody    `json:"properties"`
+	Properties []votebody.Home   `json:"properties"`
 	Principal  string            `json:"principal_masked" doc:"the masked name of the principal (委托人); may be empty"`
 	MotionID   string            `json:"motion_id,omitempty" doc:"the id of the motion that the grant covers; omitted if the grant covers every motion in its period"`
 	Title      string            `json:"title,omitempty"`
@@ -112,7 +108,7 @@ func (h *handlers) showInvitation(ctx context.Context, in *TokenPath) (*api.Body
 		Status: g.Status, Estate: g.Estate, Principal: g.Principal,
 		MotionID: g.MotionID, Until: g.UntilAt,
 	}
-	body.Properties = newPropertyBodies(g.Homes)
+	body.Properties = votebody.HomesOf(g.Homes)
 	if g.Motion != nil {
 		shown := g.Motion.Masked()
 		body.Title, body.Question, body.ClosesAt = shown.Title, shown.Question, &shown.ClosesAt

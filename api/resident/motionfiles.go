@@ -20,18 +20,13 @@ type motionFilesBody struct {
 	Files []string `json:"file_ids"`
 }
 
-func (h *handlers) listMotionFiles(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[motionFilesBody], error) {
+func (h *handlers) listMotionFiles(ctx context.Context, in *MotionPath) (*api.Body[motionFilesBody], error) {
 	ids, err := h.Files.IDs(ctx, motion.AttachmentsOf(in.ID))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(motionFilesBody{ids}), nil
+	return api.Answer(motionFilesBody{ids}), err
 }
 
 func (h *handlers) showMotionFile(ctx context.Context, in *struct {
-	ID     string `path:"id"`
+	MotionPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

@@ -83,7 +83,7 @@ type ballotBody struct {
 	VoterID    string            `json:"voter_id"`
 	As         model.Relation    `json:"as" enum:"@relation" doc:"the role in which the caller may cast this ballot"`
 	Answered   bool              `json:"owner_has_answered,omitempty" doc:"true if an owner or an owner's agent has cast the current ballot and the caller may not change it"`
-	Properties []propertyBody    `json:"properties"`
+	Properties []votebody.Home   `json:"properties"`
 	Area       quantity.Area     `json:"area_m2"`
 	Choice     vote.Choice       `json:"choice,omitempty" enum:"agree,oppose,abstain"`
 	CastAt     *time.Time        `json:"cast_at,omitempty"`
@@ -117,24 +117,23 @@ type paperBody struct {
 	votebody.Marked
 }
 
-type propertyBody struct {
-	ID    string `json:"id"`
-	Label string `json:"label"`
-}
-
-func newPropertyBodies(homes []model.RollProperty) (bodies []propertyBody) {
-	for _, p := range homes {
-		bodies = append(bodies, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
-	return bodies
-}
-
 type castBody struct {
 	VoterID string           `json:"voter_id"`
 	Choice  vote.Choice      `json:"choice" enum:"agree,oppose,abstain"`
 	CastAt  time.Time        `json:"cast_at"`
 	Receipt evidence.Receipt `json:"receipt"`
 	Options []string         `json:"options,omitempty"`
+}
+
+// MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
+type MotionPath struct {
+	ID string `path:"id"`
+}
+
+// VoterPath holds the path parameters that identify a voter on a motion's voter roll (表决名册).
+type VoterPath struct {
+	MotionPath
+	VoterID string `path:"voter_id"`
 }
 
 func (h *handlers) registerMotions(a *api.API) {
@@ -207,9 +206,7 @@ func (h *handlers) addOutcome(ctx context.Context, body *motionBody) error {
 	return nil
 }
 
-func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *struct {
-	ID string `path:"id"`
-}) (*api.Body[motionBody], error) {
+func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[motionBody], error) {
 	m, err := h.Voting.SealIfOver(ctx, m)
 	if err != nil {
 		return nil, err
@@ -312,9 +309,8 @@ func (h *handlers) addQuestionnaire(ctx context.Context, motionID string, body *
 }
 
 func (h *handlers) castBallot(ctx context.Context, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	Body    struct {
+	VoterPath
+	Body struct {
 		Choice  vote.Choice `json:"choice" enum:"agree,oppose,abstain"`
 		Items   []string    `json:"items,omitempty" maxItems:"50"`
 		Options []string    `json:"options,omitempty" maxItems:"60" doc:"the codes of the chosen options, when choice is agree"`
@@ -334,7 +330,7 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showTally(ctx context.Context, in *struct {
-	ID    string `path:"id"`
+	MotionPath
 	Known string `header:"If-None-Match"`
 }) (*votebody.TallyAnswer, error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
@@ -371,7 +367,7 @@ func newBallotBody(caller model.Caller, v ballot.OwnVoter) ballotBody {
 	body := ballotBody{VoterID: v.Voter.ID, As: v.Relation,
 		Answered: v.IsOutranked, Area: v.Voter.Area,
 		Conflict: v.Voter.OpenConflict > 0, Disputed: v.Voter.InvalidReason == model.InvalidDisputed}
-	body.Properties = newPropertyBodies(v.Properties)
+	body.Properties = votebody.HomesOf(v.Properties)
 	if d := v.Dispute; d != nil {
 		body.Dispute = &openDispute{Own: v.OwnDispute, OpenedAt: d.OpenedAt}
 	}

@@ -34,9 +34,8 @@ func (h *handlers) registerPapers(a *api.API) {
 }
 
 func (h *handlers) recordReading(ctx context.Context, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	Body    votebody.Reading
+	VoterPath
+	Body votebody.Reading
 }) (*api.Nothing, error) {
 	reading, err := in.Body.ToBallotReading(in.ID, in.VoterID)
 	if err != nil {
@@ -50,19 +49,15 @@ func (h *handlers) findScrutinised(ctx context.Context, caller model.Caller, par
 }
 
 func (h *handlers) settleConflict(ctx context.Context, entitlement authority.Entitlement, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	Body    struct {
+	VoterPath
+	Body struct {
 		Stands ballot.ConflictChoice `json:"stands" enum:"@channel"`
 	}
 }) (*api.Body[standingBody], error) {
 	standing, err := h.Voting.Ballots.ResolveConflictOnPhone(ctx, api.Caller(ctx), entitlement, in.ID,
 		in.VoterID,
 		in.Body.Stands)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(standingBody{VoterID: in.VoterID, Standing: standing}), nil
+	return api.Answer(standingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 
 type standingBody struct {
@@ -71,7 +66,7 @@ type standingBody struct {
 }
 
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
-	ID string `path:"id"`
+	MotionPath
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, ballot.PendingFilter{}, in.Offset(), in.PageSize)
@@ -79,9 +74,8 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showScan(ctx context.Context, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-	FileID  string `path:"file_id"`
+	VoterPath
+	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
 	about, err := h.Voting.Ballots.AuthorizeScan(ctx, api.Caller(ctx), in.ID, in.VoterID, in.FileID)
@@ -95,12 +89,9 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 }
 
 func (h *handlers) checkPapers(ctx context.Context, in *struct {
-	ID   string `path:"id"`
+	MotionPath
 	Body votebody.Confirmations
 }) (*api.Body[api.List[votebody.Checked]], error) {
 	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(votebody.CheckedOf(checked)), nil
+	return api.Answer(votebody.CheckedOf(checked)), err
 }

@@ -22,10 +22,7 @@ func (h *handlers) registerProof(a *api.API) {
 	api.Handle(a, proof, h.showProof)
 }
 
-func (h *handlers) showProof(ctx context.Context, in *struct {
-	ID      string `path:"id"`
-	VoterID string `path:"voter_id"`
-}) (*api.Body[proofBody], error) {
+func (h *handlers) showProof(ctx context.Context, in *VoterPath) (*api.Body[proofBody], error) {
 	p, err := h.Voting.FindBallotProof(ctx, in.ID, in.VoterID)
 	if err != nil {
 		return nil, err

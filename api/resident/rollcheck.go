@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -34,7 +35,7 @@ type checkBody struct {
 	AreaSource   model.AreaSource `json:"area_source" enum:"@area_source,"`
 	Incomplete   string           `json:"incomplete,omitempty" enum:"@incomplete"`
 	OwnersMasked string           `json:"owners_masked"`
-	With         []propertyBody   `json:"counts_with" doc:"the other homes that belong to the same voter"`
+	With         []votebody.Home  `json:"counts_with" doc:"the other homes that belong to the same voter"`
 	VoterArea    quantity.Area    `json:"voter_area_m2"`
 	Reports      []reportBody     `json:"reports"`
 }
@@ -55,7 +56,7 @@ func (h *handlers) listChecks(ctx context.Context, _ *struct{}) (*api.Body[api.L
 			Incomplete:   e.Home.Incomplete,
 			OwnersMasked: e.OwnersMasked, VoterArea: e.VoterArea,
 		}
-		body.With = newPropertyBodies(e.With)
+		body.With = votebody.HomesOf(e.With)
 		body.Reports = slicex.Map(e.Reports, func(r model.RollReport) reportBody { return reportOf(&r) })
 		return body
 	})
@@ -66,7 +67,7 @@ func reportOf(r *model.RollReport) reportBody {
 }
 
 func (h *handlers) reportRoll(ctx context.Context, in *struct {
-	ID   string `path:"id"`
+	MotionPath
 	Body struct {
 		PropertyID string   `json:"property_id" minLength:"1" maxLength:"64"`
 		Words      string   `json:"words" minLength:"1" maxLength:"500"`

@@ -84,10 +84,11 @@ func (r *records) checkTerm(b *model.ResidentBody) error {
 
 // Amendment completes or corrects the record of a residents' body. Empty fields leave the record unchanged.
 type Amendment struct {
-	RecordedOn, TermEndsOn quantity.Date
-	People                 []NewMember // members to add
-	Papers                 []string    // IDs of files to attach
-	Reason                 string
+	RecordedOn quantity.Date `json:"recorded_on,omitempty" format:"date" doc:"the day of the body's official filing (备案)"`
+	TermEndsOn quantity.Date `json:"term_ends_on,omitempty" format:"date"`
+	People     []NewMember   `json:"people,omitempty" maxItems:"100" doc:"the members to add"`
+	Papers     []string      `json:"file_ids,omitempty" maxItems:"20" doc:"the ids of the files to add"`
+	Reason     string        `json:"reason,omitempty" maxLength:"500" doc:"the reason for the change; required to correct a term_ends_on that is already set"`
 }
 
 // AmendBody updates a residents' body, such as an owners' committee: the end of its term of office, its filing date

@@ -33,9 +33,9 @@ var (
 // Decision is a clerk's ruling on whether a disputed act (存疑事项), such as a ballot, is valid: the outcome, the reason
 // and any supporting files.
 type Decision struct {
-	Outcome model.DoubtStatus
-	Reason  string
-	FileIDs []string
+	Outcome model.DoubtStatus `json:"outcome" enum:"struck,stands"`
+	Reason  string            `json:"reason" minLength:"1" maxLength:"500" doc:"the reason for the decision; an owner who denied the act can read it"`
+	FileIDs []string          `json:"file_ids,omitempty" maxItems:"20"`
 }
 
 // Decide records a clerk's ruling on whether a disputed act (存疑事项) is valid. If a colleague has already proposed the

@@ -61,7 +61,10 @@ func (s *Service) Locate(ctx context.Context, caller model.Caller, t Target) (*T
 
 // Denial (否认) is an owner's statement that an act entered by staff is not theirs (不是我签的). Name is used only when a
 // clerk records the denial at the counter.
-type Denial struct{ Name, Words string }
+type Denial struct {
+	Name  string `json:"name" minLength:"1" maxLength:"50" doc:"the name of the owner or heir who came to the counter"`
+	Words string `json:"words,omitempty" maxLength:"500"`
+}
 
 // DoubtState is the ID and status of a disputed act (存疑事项). It is the API response after an owner denies an act or a
 // clerk rules on it.

@@ -23,20 +23,21 @@ import (
 
 // Preflight is the result of the checks before publishing a draft (发布前核对).
 type Preflight struct {
-	Missing    []motion.Remark // Problems that prevent publication.
-	Warnings   []motion.Remark // Problems that may lead to objections later.
-	Heads      int64
-	Area       quantity.Area
-	Incomplete int
-	Lifts      []motion.BallotLift
+	Missing    []motion.Remark `json:"missing"`  // Problems that prevent publication.
+	Warnings   []motion.Remark `json:"warnings"` // Problems that may lead to objections later.
+	Heads      int64           `json:"-"`
+	Area       quantity.Area   `json:"-"`
+	Incomplete int             `json:"-"`
 
-	Questions []rollquestion.RollQuestion // The open questions of the roll, which prevent publication too.
-	Unsourced []string                    // In an owners' vote, the ids of the homes whose area has no recorded source.
+	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"the lift plans that the ballots will name"`
 
-	TextClose *notices.TextClose // The deadline in the draft's text, if it contradicts ClosesAt.
+	Questions []rollquestion.RollQuestion `json:"questions" doc:"the open questions of an owners' vote's roll; publishing is refused with roll_undecided until they are answered"`
+	Unsourced []string                    `json:"without_area_source,omitempty" doc:"in an owners' vote: the ids of the homes whose area has no recorded source"`
 
-	// Unverifiable is the number of homes that cannot vote by phone until a clerk verifies them. Only CheckDraft sets it.
-	Unverifiable int64
+	TextClose *notices.TextClose `json:"text_deadline,omitempty" doc:"with the warning deadline_differs: the deadline that the draft's text states"`
+
+	// Only CheckDraft sets Unverifiable.
+	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"the number of homes whose residents only a clerk can verify; omitted for a poll that takes answers from unverified residents"`
 }
 
 // CheckDraft runs the checks before publication on a draft. It changes nothing.

@@ -5,6 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
@@ -60,9 +61,14 @@ type Home struct {
 	Label string `json:"label"`
 }
 
+// HomesOf converts homes on a voter roll to their response bodies.
+func HomesOf(homes []model.RollProperty) []Home {
+	return slicex.Map(homes, func(h model.RollProperty) Home { return Home{ID: h.PropertyID, Label: h.Label} })
+}
+
 // WaitingPaperOf converts an entered paper ballot that does not count yet to its response body.
 func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
-	out := WaitingPaper{
+	return WaitingPaper{
 		VoterID: p.VoterID, Building: p.Building, Unit: p.Unit, Channel: p.Channel,
 		Choice: p.Choice, Items: p.Items, InvalidReason: p.InvalidReason,
 		SignedOn: p.SignedOn, Relation: p.SignedBy(), ReceivedAt: p.ReceivedAt,
@@ -70,11 +76,8 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 		Scans:        p.Scans,
 		LacksCheck:   p.LacksCheck,
 		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
+		Properties: HomesOf(p.Properties),
 	}
-	for _, h := range p.Properties {
-		out.Properties = append(out.Properties, Home{ID: h.PropertyID, Label: h.Label})
-	}
-	return out
 }
 
 // Confirmations lists the voters whose paper ballots are confirmed, or linked to an entry of the receipt log (收票登记), in

@@ -10,7 +10,6 @@ import (
 	"gongdi/api/app"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/committee"
 	"gongdi/service/committees"
 )
@@ -129,16 +128,9 @@ func (h *handlers) abandonFounding(ctx context.Context, e *model.Estate, in *sta
 
 func (h *handlers) amendBody(ctx context.Context, e *model.Estate, in *struct {
 	BodyPath
-	Body struct {
-		RecordedOn quantity.Date          `json:"recorded_on,omitempty" format:"date" doc:"the day of the body's official filing (备案)"`
-		TermEndsOn quantity.Date          `json:"term_ends_on,omitempty" format:"date"`
-		People     []committees.NewMember `json:"people,omitempty" maxItems:"100" doc:"the members to add"`
-		Papers     []string               `json:"file_ids,omitempty" maxItems:"20" doc:"the ids of the files to add"`
-		Reason     string                 `json:"reason,omitempty" maxLength:"500" doc:"the reason for the change; required to correct a term_ends_on that is already set"`
-	}
+	Body committees.Amendment
 }) (*page, error) {
-	amendment := committees.Amendment(in.Body)
-	return h.answerWithPage(ctx, e, h.Committees.AmendBody(ctx, api.Caller(ctx), e, in.BodyID, amendment))
+	return h.answerWithPage(ctx, e, h.Committees.AmendBody(ctx, api.Caller(ctx), e, in.BodyID, in.Body))
 }
 
 func (h *handlers) changeMember(ctx context.Context, e *model.Estate, in *struct {

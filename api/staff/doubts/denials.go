@@ -9,11 +9,6 @@ import (
 	"gongdi/service/doubts"
 )
 
-type counterDenial struct {
-	Name  string `json:"name" minLength:"1" maxLength:"50" doc:"the name of the owner or heir who came to the counter"`
-	Words string `json:"words,omitempty" maxLength:"500"`
-}
-
 type receipt = api.Body[doubts.DoubtState]
 
 func (h *handlers) registerDenials(a *api.API) {
@@ -32,8 +27,8 @@ func (h *handlers) listEntries(ctx context.Context, t *doubts.Target, _ *struct 
 func (h *handlers) denyEntry(ctx context.Context, t *doubts.Target, in *struct {
 	ID      string `path:"id"`
 	EntryID string `path:"entry_id"`
-	Body    counterDenial
+	Body    doubts.Denial
 }) (*receipt, error) {
-	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, doubts.Denial(in.Body))
+	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, in.Body)
 	return api.Answer(stored), err
 }

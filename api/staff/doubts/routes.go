@@ -64,13 +64,9 @@ type decisionAnswer struct {
 
 func (h *handlers) decide(ctx context.Context, d *doubts.Doubt, in *struct {
 	staff.EndingPath
-	Body struct {
-		Outcome model.DoubtStatus `json:"outcome" enum:"struck,stands"`
-		Reason  string            `json:"reason" minLength:"1" maxLength:"500" doc:"the reason for the decision; an owner who denied the act can read it"`
-		FileIDs []string          `json:"file_ids,omitempty" maxItems:"20"`
-	}
+	Body doubts.Decision
 }) (*decisionAnswer, error) {
-	ending, err := h.Doubts.Decide(ctx, api.Caller(ctx), d, doubts.Decision(in.Body), in.DryRun)
+	ending, err := h.Doubts.Decide(ctx, api.Caller(ctx), d, in.Body, in.DryRun)
 	if err != nil {
 		return nil, err
 	}

@@ -2,13 +2,11 @@ package voting
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
@@ -66,22 +64,9 @@ func (h *handlers) checkDoor(ctx context.Context, caller model.Caller, param api
 }
 
 type assemblyDraftBody struct {
-	Scope       scopeBody           `json:"scope"`
-	Title       string              `json:"title" minLength:"1" maxLength:"100"`
-	Text        string              `json:"text,omitempty" maxLength:"5000" doc:"the assembly's text; defaults to the titles of its motions"`
-	Summary     string              `json:"summary,omitempty" maxLength:"300"`
-	Convener    string              `json:"convener,omitempty" maxLength:"100"`
-	BallotBox   string              `json:"ballot_box,omitempty" maxLength:"200"`
-	OpensAt     time.Time           `json:"opens_at"`
-	ClosesAt    time.Time           `json:"closes_at"`
-	CountUntil  *time.Time          `json:"count_until,omitempty" doc:"the end of counting; defaults to three working days after closes_at, and at least the server's configured counting days"`
-	LiveTally   model.LiveTally     `json:"live_tally,omitempty" enum:"@live_tally"`
-	PaperCheck  model.PaperCheck    `json:"paper_check,omitempty" enum:"@paper_check"`
-	DemandProof model.Proof         `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person"`
-	IncludeUses []model.Use         `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
-	Unfinished  bool                `json:"unfinished,omitempty" doc:"allows the draft to be stored even if it still has too few options"`
-	Motions     []questionDraftBody `json:"motions" minItems:"1" maxItems:"12"`
-	DoorListChoice
+	DraftTerms
+	Text    string              `json:"text,omitempty" maxLength:"5000" doc:"the assembly's text; defaults to the titles of its motions"`
+	Motions []questionDraftBody `json:"motions" minItems:"1" maxItems:"12"`
 }
 
 type questionDraftBody struct {
@@ -97,12 +82,9 @@ type questionDraftBody struct {
 }
 
 func (b *assemblyDraftBody) toDraft() voting.Draft {
-	d := voting.Draft{
-		Method: vote.Assembly, ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Title: b.Title, Text: b.Text,
-		Summary: b.Summary, Convener: b.Convener, BallotBox: b.BallotBox, OpensAt: b.OpensAt, ClosesAt: b.ClosesAt,
-		CountUntil: b.CountUntil, LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DemandProof: b.DemandProof,
-		DoorList: b.HasDoorList(), IncludeUses: b.IncludeUses, Unfinished: b.Unfinished,
-	}
+	d := b.newDraft()
+	d.Method = vote.Assembly
+	d.Text = b.Text
 	for _, q := range b.Motions {
 		d.Motions = append(d.Motions, voting.Draft{ID: q.ID, Kind: q.Kind, Subject: q.Subject, Title: q.Title,
 			Text: q.Text, Question: q.Question, Summary: q.Summary, Method: q.Method, Contest: q.toContest(),
@@ -154,30 +136,21 @@ func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.
 }
 
 type assemblyPaperBody struct {
-	Channel    vote.Channel    `json:"channel" enum:"paper,proxy"`
-	Answers    []votebody.Mark `json:"answers,omitempty" maxItems:"12" doc:"the answers to the assembly's motions; a motion without an answer counts as an abstention"`
-	SignedOn   quantity.Date   `json:"signed_on" format:"date"`
-	ReceivedAt *time.Time      `json:"received_at,omitempty"`
-	ReceiptID  string          `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the receipt log (收票登记) entry with which the paper ballot came in"`
-	Scans      []string        `json:"scan_file_ids,omitempty" maxItems:"20"`
-	Proxy      *proxyBody      `json:"proxy,omitempty"`
-	Reason     string          `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
+	PaperHandIn
+	Answers []votebody.Mark `json:"answers,omitempty" maxItems:"12" doc:"the answers to the assembly's motions; a motion without an answer counts as an abstention"`
 
-	InvalidReason    model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"the reason why the paper ballot is invalid; setting a reason invalidates the whole paper"`
-	RepresentationID string              `json:"representation_id,omitempty" maxLength:"64"`
+	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@paper_fault" doc:"the reason why the paper ballot is invalid; setting a reason invalidates the whole paper"`
 }
 
 func (h *handlers) enterAssemblyPaper(ctx context.Context, in *struct {
 	VoterPath
 	Body assemblyPaperBody
 }) (*api.Body[StandingBody], error) {
-	b := in.Body
-	paper := paperBody{Channel: b.Channel, Choice: vote.Abstain, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
-		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Scans: b.Scans, Proxy: b.Proxy, Reason: b.Reason,
-		RepresentationID: b.RepresentationID, Marked: votebody.Marked{Marks: append([]votebody.Mark{}, b.Answers...)}}
-	if b.InvalidReason != model.InvalidNone {
-		paper.Choice = vote.Invalid
+	content := PaperContent{Choice: vote.Abstain, InvalidReason: in.Body.InvalidReason}
+	content.Marks = append([]votebody.Mark{}, in.Body.Answers...)
+	if content.InvalidReason != model.InvalidNone {
+		content.Choice = vote.Invalid
 	}
-	answer, err := h.storePaper(ctx, in.VoterPath, paper)
+	answer, err := h.storePaper(ctx, in.VoterPath, paperBody{PaperHandIn: in.Body.PaperHandIn, PaperContent: content})
 	return answer, motion.RelocateFieldErrors(err, "body.marks", "body.answers")
 }

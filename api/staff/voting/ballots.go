@@ -28,32 +28,30 @@ func (h *handlers) registerBallots(a *api.API) {
 		"confirm a paper ballot that another person entered", model.CheckPaper)), h.confirmPaper)
 }
 
-type voterBody struct {
+// VoterState says whether and how a voter has taken part, without the choice.
+type VoterState struct {
 	VoterID       string              `json:"voter_id"`
-	OwnersMasked  string              `json:"owners_masked"`
-	Properties    []propertyBody      `json:"properties"`
-	Building      string              `json:"building"`
-	Unit          string              `json:"unit"`
-	Area          quantity.Area       `json:"area_m2"`
-	Heads         int64               `json:"heads"`
-	Incomplete    bool                `json:"incomplete"`
 	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
 	Unconfirmed   bool                `json:"unconfirmed"`
 	Conflict      bool                `json:"conflict"`
-	Match         *doors.DoorMatch    `json:"match,omitempty" doc:"the voter's home that matches the search; returned when q is given"`
-	OwnConflict   bool                `json:"own_conflict,omitempty" doc:"with status=conflict: true if the caller entered the conflicting paper ballot"`
 }
 
-type propertyBody struct {
-	ID    string `json:"id"`
-	Label string `json:"label"`
+func newVoterState(v *model.RollVoter) VoterState {
+	return VoterState{VoterID: v.ID, Participation: doors.ParticipationOf(v), Unconfirmed: v.Unconfirmed > 0,
+		Conflict: v.OpenConflict > 0}
 }
 
-func newPropertyBodies(homes []model.RollProperty) (bodies []propertyBody) {
-	for _, p := range homes {
-		bodies = append(bodies, propertyBody{ID: p.PropertyID, Label: p.Label})
-	}
-	return bodies
+type voterBody struct {
+	VoterState
+	OwnersMasked string           `json:"owners_masked"`
+	Properties   []votebody.Home  `json:"properties"`
+	Building     string           `json:"building"`
+	Unit         string           `json:"unit"`
+	Area         quantity.Area    `json:"area_m2"`
+	Heads        int64            `json:"heads"`
+	Incomplete   bool             `json:"incomplete"`
+	Match        *doors.DoorMatch `json:"match,omitempty" doc:"the voter's home that matches the search; returned when q is given"`
+	OwnConflict  bool             `json:"own_conflict,omitempty" doc:"with status=conflict: true if the caller entered the conflicting paper ballot"`
 }
 
 func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
@@ -73,29 +71,37 @@ func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
 
 func newVoterBody(d doors.Door) voterBody {
 	return voterBody{
-		VoterID: d.ID, OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
-		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Participation: d.Participation,
-		Unconfirmed: d.Unconfirmed > 0, Conflict: d.OpenConflict > 0, Match: d.Match, OwnConflict: d.IsOwnConflict,
-		Properties: newPropertyBodies(d.Properties),
+		VoterState: newVoterState(&d.RollVoter), OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
+		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Match: d.Match, OwnConflict: d.IsOwnConflict,
+		Properties: votebody.HomesOf(d.Properties),
 	}
 }
 
-type paperBody struct {
-	Channel       vote.Channel        `json:"channel" enum:"paper,proxy"`
+// PaperHandIn holds the request fields that say how a paper ballot was signed and handed in.
+type PaperHandIn struct {
+	Channel          vote.Channel  `json:"channel" enum:"paper,proxy"`
+	SignedOn         quantity.Date `json:"signed_on" format:"date"`
+	ReceivedAt       *time.Time    `json:"received_at,omitempty"`
+	ReceiptID        string        `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the receipt log (收票登记) entry with which the paper came in; without one, a paper entered after voting closes does not count"`
+	Scans            []string      `json:"scan_file_ids,omitempty" maxItems:"20"`
+	Proxy            *proxyBody    `json:"proxy,omitempty"`
+	Reason           string        `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
+	RepresentationID string        `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
+}
+
+// PaperContent holds the request fields that say what is marked on a paper ballot.
+type PaperContent struct {
 	Choice        vote.Choice         `json:"choice" enum:"@choice"`
 	Items         []string            `json:"items,omitempty" maxItems:"50"`
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"spoiled,unsigned,not_owner,no_authority,late,forged"`
-	SignedOn      quantity.Date       `json:"signed_on" format:"date"`
-	ReceivedAt    *time.Time          `json:"received_at,omitempty"`
-	ReceiptID     string              `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the receipt log (收票登记) entry with which the paper came in; without one, a paper entered after voting closes does not count"`
-	Scans         []string            `json:"scan_file_ids,omitempty" maxItems:"20"`
-	Proxy         *proxyBody          `json:"proxy,omitempty"`
-	Relation      model.Relation      `json:"relation,omitempty" enum:"owner,tenant,family" doc:"in a willingness poll (意愿征询): the signer's relation to the home"`
-	Reason        string              `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
-
-	RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
 	surveybody.FilledIn
 	votebody.Marked
+}
+
+type paperBody struct {
+	PaperHandIn
+	PaperContent
+	Relation model.Relation `json:"relation,omitempty" enum:"owner,tenant,family" doc:"in a willingness poll (意愿征询): the signer's relation to the home"`
 }
 
 type proxyBody struct {
@@ -127,8 +133,8 @@ func (h *handlers) enterPaper(ctx context.Context, in *struct {
 }
 
 func (h *handlers) storePaper(ctx context.Context, in VoterPath, body paperBody) (*api.Body[StandingBody], error) {
-	p := body.toPaper(in.ID, in.VoterID)
-	if err := addMarks(&p, body.Marked); err != nil {
+	p, err := body.toPaper(in.ID, in.VoterID)
+	if err != nil {
 		return nil, err
 	}
 	standing, err := h.Voting.Ballots.EnterPaper(ctx, api.Caller(ctx), p)
@@ -159,17 +165,6 @@ func (h *handlers) describeEntry(ctx context.Context, p ballot.Paper, s vote.Sta
 	}
 	body.PaperWaits = entered.Waits
 	return body, nil
-}
-
-// addMarks copies the selected options, or the choice on each motion of an owners' assembly (业主大会), to a paper ballot.
-// If one choice is invalid for a reason such as a missing signature, the whole ballot becomes invalid. The reason
-// "spoiled" (填写不清) affects only that choice.
-func addMarks(p *ballot.Paper, sent votebody.Marked) error {
-	marks, voiding, err := votebody.ReadMarks(sent.Marks)
-	if p.Options, p.Marks = sent.Options, marks; voiding != model.InvalidNone {
-		p.Choice, p.InvalidReason = vote.Invalid, voiding
-	}
-	return err
 }
 
 type enteredPaper struct {
@@ -206,23 +201,24 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 }
 
 func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[StandingBody], error) {
-	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID))
+	standing, err := h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID)
+	return api.Answer(StandingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 
-func answerWithStanding(voterID string) func(vote.Standing, error) (*api.Body[StandingBody], error) {
-	return func(s vote.Standing, err error) (*api.Body[StandingBody], error) {
-		if err != nil {
-			return nil, err
-		}
-		return api.Answer(StandingBody{VoterID: voterID, Standing: s}), nil
-	}
-}
-
-func (b *paperBody) toPaper(motionID, voterID string) ballot.Paper {
-	return ballot.Paper{
-		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice,
+// toPaper converts the request to a paper ballot. If the choice on one motion of an owners' assembly (业主大会) is invalid
+// for a reason such as a missing signature, the whole ballot becomes invalid. The reason "spoiled" (填写不清) affects only
+// that choice.
+func (b *paperBody) toPaper(motionID, voterID string) (ballot.Paper, error) {
+	marks, voiding, err := votebody.ReadMarks(b.Marks)
+	p := ballot.Paper{
+		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice, Options: b.Options, Marks: marks,
 		Items: b.Items, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Relation: b.Relation, Reason: b.Reason,
 		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.ToForm(), Proxy: (*ballot.Proxy)(b.Proxy),
 	}
+	if voiding != model.InvalidNone {
+		p.Choice = vote.Invalid
+		p.InvalidReason = voiding
+	}
+	return p, err
 }

@@ -28,13 +28,7 @@ func (h *handlers) registerCorrections(a *api.API) {
 // onCorrection extends the route with a loader for the motion in the path, which the caller must be allowed to see. It
 // also checks that the voter roll correction in the path belongs to that motion.
 func (h *handlers) onCorrection(r api.Route) api.RouteOn[*model.Motion] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-		m, err := h.Voting.FindCurrent(ctx, caller, param("id"))
-		if err != nil {
-			return nil, err
-		}
-		return m, h.Voting.Roll.HasCorrection(ctx, m.ID, param("correction_id"))
-	})
+	return onPart(r, h.Voting.FindCurrent, "correction_id", h.Voting.Roll.HasCorrection)
 }
 
 type homeChangeBody struct {

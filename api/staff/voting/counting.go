@@ -33,10 +33,7 @@ func (h *handlers) attachPapers(ctx context.Context, in *struct {
 	Body      votebody.Confirmations
 }) (*api.Body[api.List[votebody.Checked]], error) {
 	results, err := h.Voting.Ballots.AttachPapers(ctx, api.Caller(ctx), in.ID, in.ReceiptID, in.Body.VoterIDs)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(votebody.CheckedOf(results)), nil
+	return api.Answer(votebody.CheckedOf(results)), err
 }
 
 func (h *handlers) showLayout(ctx context.Context, found foundSheet, _ *struct {

@@ -65,15 +65,10 @@ func answerDelivery(d *doors.Delivery, err error) (*api.Body[deliveredBody], err
 
 func (h *handlers) recordDelivery(ctx context.Context, m *model.Motion, in *struct {
 	VoterPath
-	Body struct {
-		Way            model.DeliveryWay `json:"way" enum:"handed,posted,letter,announced" doc:"how the ballot was delivered; announced requires a published notice to unserved voters (未送达公告) that lists the voter"`
-		Files          []string          `json:"file_ids,omitempty" maxItems:"10" doc:"the file ids of pictures of the signature or of what was posted"`
-		TrackingNumber string            `json:"tracking_number,omitempty" maxLength:"64" doc:"for a letter: the tracking number"`
-		ServedOn       quantity.Date     `json:"served_on,omitempty" format:"date" doc:"the date of delivery; defaults to today"`
-	}
+	Body doors.NewDelivery
 }) (*api.Body[deliveredBody], error) {
-	return answerDelivery(h.Voting.Doors.RecordDelivery(ctx, api.Caller(ctx), m, doors.NewDelivery{VoterID: in.VoterID,
-		Way: in.Body.Way, TrackingNumber: in.Body.TrackingNumber, ServedOn: in.Body.ServedOn, Files: in.Body.Files}))
+	in.Body.VoterID = in.VoterID
+	return answerDelivery(h.Voting.Doors.RecordDelivery(ctx, api.Caller(ctx), m, in.Body))
 }
 
 type deliveryItemBody struct {
@@ -101,10 +96,7 @@ func (h *handlers) recordDeliveries(ctx context.Context, m *model.Motion, in *st
 			ServedOn: in.Body.ServedOn, Files: item.Files})
 	}
 	added, err := h.Voting.Doors.RecordDeliveries(ctx, api.Caller(ctx), m, all)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(deliveriesRecordedBody{Recorded: added, Repeated: len(all) - added}), nil
+	return api.Answer(deliveriesRecordedBody{Recorded: added, Repeated: len(all) - added}), err
 }
 
 // DeliveryPath holds the path parameters that identify one delivery of a ballot to a voter (送达).

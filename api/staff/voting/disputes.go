@@ -17,22 +17,15 @@ func (h *handlers) registerDisputes(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onMotion(staff.GetRoute("/motions/{id}/disputes", tag, "list co-owners' disputes over ballots",
 		model.CheckPaper)), h.listDisputes)
-	settle := api.On(staff.PostRoute("/motions/{id}/disputes/{dispute_id}/settle", tag,
-		"record how co-owners settled a dispute, from their signed paper", model.CheckPaper),
-		func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-			m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
-			if err != nil {
-				return nil, err
-			}
-			return m, h.Voting.Ballots.HasDispute(ctx, m.ID, param("dispute_id"))
-		})
-	api.Handle(a, settle, h.settleDispute)
+	settle := staff.PostRoute("/motions/{id}/disputes/{dispute_id}/settle", tag,
+		"record how co-owners settled a dispute, from their signed paper", model.CheckPaper)
+	api.Handle(a, onPart(settle, h.Voting.FindForStaff, "dispute_id", h.Voting.Ballots.HasDispute), h.settleDispute)
 }
 
 type disputeBody struct {
 	ID         string              `json:"id"`
 	VoterID    string              `json:"voter_id"`
-	Properties []propertyBody      `json:"properties"`
+	Properties []votebody.Home     `json:"properties"`
 	Reason     string              `json:"reason"`
 	Status     model.DisputeStatus `json:"status" enum:"@dispute_status"`
 	SettledBy  model.Settlement    `json:"settled_by,omitempty" enum:"@settlement"`
@@ -46,7 +39,7 @@ func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[
 		return disputeBody{
 			ID: d.ID, VoterID: d.VoterID, Reason: d.Reason, Status: d.Status,
 			SettledBy: d.SettledBy, OpenedAt: d.OpenedAt, EndedAt: d.EndedAt,
-			Properties: newPropertyBodies(d.Properties),
+			Properties: votebody.HomesOf(d.Properties),
 		}
 	})
 }
@@ -78,8 +71,5 @@ func (h *handlers) settleDispute(ctx context.Context, in *struct {
 	}
 	copy(a.Shares[:], in.Body.Shares)
 	stands, err := h.Voting.Ballots.SettleDispute(ctx, api.Caller(ctx), a)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(settledBody{Standing: stands}), nil
+	return api.Answer(settledBody{Standing: stands}), err
 }

@@ -46,13 +46,9 @@ func newVisitedBody(v model.DoorVisit) visitedBody {
 
 func (h *handlers) recordVisit(ctx context.Context, m *model.Motion, in *struct {
 	VoterPath
-	Body struct {
-		Result model.VisitResult `json:"result" enum:"@visit"`
-		Note   string            `json:"note,omitempty" maxLength:"200"`
-		At     *time.Time        `json:"at,omitempty" doc:"when the visit was made, for a visit that is reported later; defaults to now"`
-	}
+	Body doors.VisitNote
 }) (*api.Body[visitedBody], error) {
-	v, err := h.Voting.Doors.RecordVisit(ctx, api.Caller(ctx), m, in.VoterID, doors.VisitNote(in.Body))
+	v, err := h.Voting.Doors.RecordVisit(ctx, api.Caller(ctx), m, in.VoterID, in.Body)
 	if err != nil {
 		return nil, err
 	}

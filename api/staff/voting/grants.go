@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/voting/authority"
@@ -35,7 +36,7 @@ type grantBody struct {
 	Status     model.GrantStatus `json:"status" enum:"pending,active,revoked,refused"`
 	Principal  string            `json:"principal,omitempty"`
 	Agent      string            `json:"agent,omitempty"`
-	Properties []propertyBody    `json:"properties"`
+	Properties []votebody.Home   `json:"properties"`
 	MotionID   string            `json:"motion_id,omitempty"`
 	Scope      string            `json:"scope"`
 	Until      time.Time         `json:"until"`
@@ -49,23 +50,13 @@ func grantOf(g authority.PaperGrantView) grantBody {
 		ID: g.ID, Status: g.Status, Principal: g.Principal, Agent: g.Agent,
 		MotionID: g.MotionID,
 		Scope:    g.Scope, Until: g.UntilAt, Files: g.Pictures, Reason: g.Reason, NotOnRoll: g.OffRoll,
-		Properties: newPropertyBodies(g.Homes),
+		Properties: votebody.HomesOf(g.Homes),
 	}
 }
 
-func (h *handlers) enterGrant(ctx context.Context, in *struct {
-	Body struct {
-		VoterID    string    `json:"voter_id" minLength:"1" maxLength:"64"`
-		MotionID   string    `json:"motion_id,omitempty" maxLength:"64" doc:"the id of the motion that the grant covers; if omitted, the grant covers every motion in its period"`
-		Principal  string    `json:"principal" minLength:"1" maxLength:"50" doc:"the name of the owner who signed the power of attorney"`
-		Agent      string    `json:"agent" minLength:"1" maxLength:"50"`
-		AgentPhone string    `json:"agent_phone" minLength:"1" maxLength:"20"`
-		Scope      string    `json:"scope" minLength:"1" maxLength:"200"`
-		Until      time.Time `json:"until"`
-		Pictures   []string  `json:"file_ids" minItems:"1" maxItems:"9"`
-	}
-}) (*api.Body[grantBody], error) {
-	return answerWithGrant(h.Voting.Authority.EnterGrant(ctx, api.Caller(ctx), authority.PaperGrant(in.Body)))
+func (h *handlers) enterGrant(ctx context.Context,
+	in *struct{ Body authority.PaperGrant }) (*api.Body[grantBody], error) {
+	return answerWithGrant(h.Voting.Authority.EnterGrant(ctx, api.Caller(ctx), in.Body))
 }
 
 func (h *handlers) listGrants(ctx context.Context, in *struct {
@@ -88,10 +79,7 @@ func (h *handlers) rejectGrant(ctx context.Context, in *staff.ReasonBody) (*api.
 }
 
 func answerWithGrant(g authority.PaperGrantView, err error) (*api.Body[grantBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(grantOf(g)), nil
+	return api.Answer(grantOf(g)), err
 }
 
 func (h *handlers) grantPicture(ctx context.Context, in *struct {

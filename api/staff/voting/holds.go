@@ -38,12 +38,7 @@ func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[ho
 	return api.Answer(body), nil
 }
 
-func (h *handlers) resumeMotion(ctx context.Context, in *struct {
-	MotionPath
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
-	}
-}) (*api.Body[MotionBody], error) {
+func (h *handlers) resumeMotion(ctx context.Context, in *staff.ReasonBody) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.Resume(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }
 

@@ -14,9 +14,8 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
-	"gongdi/service/notices"
-	"gongdi/service/registry/rollquestion"
 	"gongdi/service/voting"
+	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/reach"
 	"gongdi/service/voting/roll"
@@ -60,8 +59,8 @@ type MotionBody struct {
 	SurveyID    string                   `json:"survey_id,omitempty" doc:"the id of the survey on the same form as the ballot; returned when a single motion is read, not in lists"`
 	Files       []string                 `json:"file_ids,omitempty" doc:"the ids of the motion's attachments; returned when a single motion is read, not in lists"`
 	Silence     *silenceBody             `json:"silence_rule,omitempty"`
-	Registry    *rollChangesBody         `json:"registry_changes,omitempty" doc:"the differences between the roll and the registry; returned to callers who may read the registry, not in lists"`
-	Waiting     *officeWorkBody          `json:"waiting,omitempty" doc:"counts of the work that awaits staff, by kind; returned when a single motion is read, not in lists"`
+	Registry    *roll.RegistryChanges    `json:"registry_changes,omitempty" doc:"the differences between the roll and the registry; returned to callers who may read the registry, not in lists"`
+	Waiting     *doors.OfficeWork        `json:"waiting,omitempty" doc:"counts of the work that awaits staff, by kind; returned when a single motion is read, not in lists"`
 	OtherMatter bool                     `json:"other_matter,omitempty" doc:"true if the motion is a willingness poll that supersedes no earlier poll and counts for no project"`
 	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness poll that counts instead of this one; not returned in lists"`
 	Result      *resultNoticeBody        `json:"result_notice,omitempty" doc:"the notice that announces the motion's result; not returned in lists"`
@@ -82,22 +81,11 @@ type resultNoticeBody struct {
 	IsDraft bool   `json:"draft"`
 }
 
-type rollChangesBody roll.RegistryChanges
-
 type silenceBody struct {
 	Rule      string        `json:"rule"`
 	Clause    string        `json:"clause"`
 	Quote     string        `json:"quote"`
 	AdoptedOn quantity.Date `json:"adopted_on" format:"date"`
-}
-
-type officeWorkBody struct {
-	Bindings    int64 `json:"bindings" doc:"the number of residents' binding requests in the estate that await verification by staff"`
-	Papers      int64 `json:"papers" doc:"the number of paper ballots that await their second check"`
-	Conflicts   int64 `json:"conflicts" doc:"the number of paper ballots that differ from the voter's ballot on the phone"`
-	Disputes    int64 `json:"disputes" doc:"the number of open disputes between co-owners over a ballot"`
-	Corrections int64 `json:"roll_corrections" doc:"the number of roll corrections, including those already decided"`
-	Unserved    int   `json:"unserved" doc:"in an owners' vote, from three days before voting closes: the number of voters neither served nor announced (未送达)"`
 }
 
 type scopeBody struct {
@@ -119,32 +107,38 @@ type rollBody struct {
 }
 
 type draftBody struct {
-	Scope       scopeBody        `json:"scope"`
+	DraftTerms
 	Kind        model.MotionKind `json:"kind" enum:"@motion_kind"`
 	Subject     model.Subject    `json:"subject,omitempty" enum:"@motion_subject"`
-	Convener    string           `json:"convener,omitempty" maxLength:"100"`
-	BallotBox   string           `json:"ballot_box,omitempty" maxLength:"200" doc:"the place where paper ballots are handed in; defaults to the convener's office"`
-	Title       string           `json:"title" minLength:"1" maxLength:"100"`
 	Text        string           `json:"text" minLength:"1" maxLength:"5000"`
 	Question    string           `json:"question,omitempty" maxLength:"100" doc:"the question that the motion asks; if omitted, it is generated from subject and scope, or from title"`
-	Summary     string           `json:"summary,omitempty" maxLength:"300" doc:"a short summary of the motion: what is to be done, what it costs and when"`
-	OpensAt     time.Time        `json:"opens_at"`
-	ClosesAt    time.Time        `json:"closes_at"`
-	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"the end of counting; defaults to ten working days after a poll closes, or three after an owners' vote, and at least the server's configured counting days"`
-	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
-	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
-	DemandProof model.Proof      `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person" doc:"the minimum proof of identity needed to vote on a phone"`
 	Items       []itemBody       `json:"items,omitempty" maxItems:"50"`
-	IncludeUses []model.Use      `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
 	Quorum      []int64          `json:"quorum,omitempty" minItems:"2" maxItems:"2" doc:"for a willingness poll only: the fraction that must take part, as [numerator, denominator]"`
 	Approval    []int64          `json:"approval,omitempty" minItems:"2" maxItems:"2" doc:"for a willingness poll only: the fraction that must agree, as [numerator, denominator]"`
 	AgreeBase   vote.Base        `json:"agree_base,omitempty" enum:"@agree_base" doc:"for a willingness poll only: the base against which the approval fraction is measured"`
 	Replaces    string           `json:"replaces,omitempty" maxLength:"64" doc:"the id of a passed decision of the same scope; that decision ends if this motion passes"`
 	OtherMatter bool             `json:"other_matter,omitempty" doc:"marks a willingness poll as one that supersedes no earlier poll and counts for no project"`
 
-	DoorListChoice
 	ContestDraft
-	Unfinished bool `json:"unfinished,omitempty" doc:"allows the draft to be stored even if it still has too few options"`
+}
+
+// DraftTerms holds the request fields that the drafts of a motion and of an owners' assembly (业主大会) share.
+type DraftTerms struct {
+	Scope       scopeBody        `json:"scope"`
+	Title       string           `json:"title" minLength:"1" maxLength:"100"`
+	Summary     string           `json:"summary,omitempty" maxLength:"300" doc:"a short summary of the motion: what is to be done, what it costs and when"`
+	Convener    string           `json:"convener,omitempty" maxLength:"100"`
+	BallotBox   string           `json:"ballot_box,omitempty" maxLength:"200" doc:"the place where paper ballots are handed in; defaults to the convener's office"`
+	OpensAt     time.Time        `json:"opens_at"`
+	ClosesAt    time.Time        `json:"closes_at"`
+	CountUntil  *time.Time       `json:"count_until,omitempty" doc:"the end of counting; defaults to ten working days after a poll closes, or three after an owners' vote, and at least the server's configured counting days"`
+	LiveTally   model.LiveTally  `json:"live_tally,omitempty" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck `json:"paper_check,omitempty" enum:"@paper_check"`
+	DemandProof model.Proof      `json:"demand_proof,omitempty" enum:"roster_phone,document,in_person" doc:"the minimum proof of identity needed to vote on a phone"`
+	IncludeUses []model.Use      `json:"include_uses,omitempty" enum:"@use" maxItems:"10"`
+	Unfinished  bool             `json:"unfinished,omitempty" doc:"allows the draft to be stored even if it still has too few options"`
+
+	DoorListChoice
 }
 
 // DoorListChoice is the part of a draft that says whether the result lists the homes that took part (参与情况表).
@@ -154,6 +148,16 @@ type DoorListChoice struct {
 
 // HasDoorList reports whether the result lists the homes, which is the default.
 func (c DoorListChoice) HasDoorList() bool { return c.DoorList == nil || *c.DoorList }
+
+// newDraft returns a draft that has only these terms.
+func (t *DraftTerms) newDraft() voting.Draft {
+	return voting.Draft{
+		ScopeType: t.Scope.Type, ScopeID: t.Scope.ID, Title: t.Title, Summary: t.Summary, Convener: t.Convener,
+		BallotBox: t.BallotBox, OpensAt: t.OpensAt, ClosesAt: t.ClosesAt, CountUntil: t.CountUntil,
+		LiveTally: t.LiveTally, PaperCheck: t.PaperCheck, DemandProof: t.DemandProof, IncludeUses: t.IncludeUses,
+		Unfinished: t.Unfinished, DoorList: t.HasDoorList(),
+	}
+}
 
 // MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
 type MotionPath struct {
@@ -259,7 +263,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 	if err != nil {
 		return nil, err
 	}
-	body.Waiting = (*officeWorkBody)(&work)
+	body.Waiting = &work
 	phoned, err := answercount.CountInPoll(h.Voting.DB.Read(ctx), m, h.Voting.Now())
 	if err != nil {
 		return nil, err
@@ -269,11 +273,9 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPat
 		return nil, err
 	}
 	if api.Caller(ctx).May(model.ReadRegistry) {
-		changes, err := h.Voting.Roll.CompareWithRegistry(ctx, m)
-		if err != nil {
+		if body.Registry, err = h.Voting.Roll.CompareWithRegistry(ctx, m); err != nil {
 			return nil, err
 		}
-		body.Registry = (*rollChangesBody)(changes)
 	}
 	return api.Answer(body), nil
 }
@@ -306,21 +308,10 @@ func (h *handlers) answerWithList(ctx context.Context, page motion.Page) (*api.B
 }
 
 type preflightBody struct {
-	Roll     rollBody        `json:"roll"`
-	Reach    reach.Summary   `json:"reach"`
-	Missing  []motion.Remark `json:"missing"`
-	Warnings []motion.Remark `json:"warnings"`
-
-	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"the lift plans that the ballots will name"`
-
-	Questions []rollquestion.RollQuestion `json:"questions" doc:"the open questions of an owners' vote's roll; publishing is refused with roll_undecided until they are answered"`
-	Unsourced []string                    `json:"without_area_source,omitempty" doc:"in an owners' vote: the ids of the homes whose area has no recorded source"`
-
-	Unverifiable int64 `json:"unverifiable_homes,omitempty" doc:"the number of homes whose residents only a clerk can verify; omitted for a poll that takes answers from unverified residents"`
-
-	TextClose *notices.TextClose `json:"text_deadline,omitempty" doc:"with the warning deadline_differs: the deadline that the draft's text states"`
-
-	CountUntil time.Time `json:"proposed_count_until" doc:"the draft's count_until"`
+	voting.Preflight
+	Roll       rollBody      `json:"roll"`
+	Reach      reach.Summary `json:"reach"`
+	CountUntil time.Time     `json:"proposed_count_until" doc:"the draft's count_until"`
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
@@ -334,13 +325,8 @@ func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
 		return nil, err
 	}
 	found.Warnings = append(found.Warnings, reachable.ListWarnings()...)
-	return api.Answer(preflightBody{
-		Reach:   reachable,
-		Roll:    rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete},
-		Missing: found.Missing, Warnings: found.Warnings, Lifts: found.Lifts,
-		Questions: found.Questions, Unsourced: found.Unsourced, Unverifiable: found.Unverifiable,
-		TextClose: found.TextClose, CountUntil: m.CountUntil,
-	}), nil
+	size := rollBody{Heads: found.Heads, Area: found.Area, Incomplete: found.Incomplete}
+	return api.Answer(preflightBody{Preflight: found, Roll: size, Reach: reachable, CountUntil: m.CountUntil}), nil
 }
 
 type publishedBody struct {
@@ -403,16 +389,18 @@ func (h *handlers) answerWithMotion(ctx context.Context) func(*model.Motion, err
 }
 
 func (b *draftBody) toDraft() voting.Draft {
-	d := voting.Draft{
-		ScopeType: b.Scope.Type, ScopeID: b.Scope.ID, Kind: b.Kind,
-		Subject: b.Subject, Convener: b.Convener, BallotBox: b.BallotBox, Title: b.Title, Text: b.Text,
-		Question: b.Question, Summary: b.Summary,
-		OpensAt: b.OpensAt, ClosesAt: b.ClosesAt, CountUntil: b.CountUntil,
-		LiveTally: b.LiveTally, PaperCheck: b.PaperCheck, DoorList: b.HasDoorList(),
-		DemandProof: b.DemandProof, Replaces: b.Replaces, OtherMatter: b.OtherMatter,
-		IncludeUses: b.IncludeUses, Quorum: newFraction(b.Quorum), Approval: newFraction(b.Approval),
-		AgreeBase: b.AgreeBase, Method: b.Method, Contest: b.toContest(), Unfinished: b.Unfinished,
-	}
+	d := b.newDraft()
+	d.Kind = b.Kind
+	d.Subject = b.Subject
+	d.Text = b.Text
+	d.Question = b.Question
+	d.Replaces = b.Replaces
+	d.OtherMatter = b.OtherMatter
+	d.Quorum = newFraction(b.Quorum)
+	d.Approval = newFraction(b.Approval)
+	d.AgreeBase = b.AgreeBase
+	d.Method = b.Method
+	d.Contest = b.toContest()
 	d.Items = slicex.Map(b.Items, func(i itemBody) model.Item { return model.Item(i) })
 	return d
 }

@@ -11,7 +11,6 @@ import (
 	"gongdi/service/doubts"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/ballot"
-	"gongdi/service/voting/doors"
 )
 
 // registerPapers declares the routes for paper ballots: the receipt log (收票登记), the second check, scrutineers (监票人),
@@ -52,15 +51,9 @@ func (h *handlers) settleConflict(ctx context.Context, in *struct {
 		Witnesses []string              `json:"witnesses" minItems:"2" maxItems:"4" doc:"the names of the witnesses who were present"`
 	}
 }) (*api.Body[StandingBody], error) {
-	return answerWithStanding(in.VoterID)(h.Voting.Ballots.ResolveConflictInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
-		in.Body.Stands, in.Body.Witnesses))
-}
-
-type retractedBody struct {
-	VoterID       string              `json:"voter_id"`
-	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
-	Unconfirmed   bool                `json:"unconfirmed"`
-	Conflict      bool                `json:"conflict"`
+	standing, err := h.Voting.Ballots.ResolveConflictInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
+		in.Body.Stands, in.Body.Witnesses)
+	return api.Answer(StandingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 
 func (h *handlers) retractPaper(ctx context.Context, in *struct {
@@ -68,15 +61,12 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
-}) (*api.Body[retractedBody], error) {
+}) (*api.Body[VoterState], error) {
 	row, err := h.Voting.Ballots.RetractPaper(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Body.Reason)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(retractedBody{
-		VoterID: in.VoterID, Participation: doors.ParticipationOf(row), Unconfirmed: row.Unconfirmed > 0,
-		Conflict: row.OpenConflict > 0,
-	}), nil
+	return api.Answer(newVoterState(row)), nil
 }
 
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
@@ -135,22 +125,10 @@ func receiptOf(r ballot.LoggedReceipt) receiptBody {
 
 func (h *handlers) receivePapers(ctx context.Context, in *struct {
 	MotionPath
-	Body struct {
-		Way        string    `json:"way" enum:"@receipt_way"`
-		Place      string    `json:"place" minLength:"1" maxLength:"200"`
-		Sheets     int       `json:"sheets" minimum:"1" maximum:"100000"`
-		Collectors []string  `json:"collectors" minItems:"1" maxItems:"6" doc:"the names of the people who collected the papers"`
-		ReceivedAt time.Time `json:"received_at"`
-
-		AlreadyEntered bool   `json:"already_entered,omitempty" doc:"says that these papers were typed before they are logged (补登), so that the seal does not wait for them"`
-		Reason         string `json:"reason,omitempty" maxLength:"200" doc:"why the papers are logged only now; required after the first end of an owners' vote's counting, and printed in the result"`
-	}
+	Body ballot.NewReceipt
 }) (*api.Body[receiptBody], error) {
-	r, err := h.Voting.Ballots.LogReceipt(ctx, api.Caller(ctx), ballot.NewReceipt{
-		MotionID: in.ID, Way: in.Body.Way, Place: in.Body.Place, Sheets: in.Body.Sheets,
-		Collectors: in.Body.Collectors, ReceivedAt: in.Body.ReceivedAt,
-		AlreadyEntered: in.Body.AlreadyEntered, Reason: in.Body.Reason,
-	})
+	in.Body.MotionID = in.ID
+	r, err := h.Voting.Ballots.LogReceipt(ctx, api.Caller(ctx), in.Body)
 	if err != nil {
 		return nil, err
 	}

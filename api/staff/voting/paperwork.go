@@ -67,7 +67,7 @@ func (h *handlers) recordReading(ctx context.Context, in *struct {
 
 type readingBody struct {
 	VoterID    string           `json:"voter_id"`
-	Properties []propertyBody   `json:"properties"`
+	Properties []votebody.Home  `json:"properties"`
 	Entered    votebody.Reading `json:"entered"`
 	EnteredBy  api.StaffName    `json:"entered_by"`
 	Read       votebody.Reading `json:"read"`
@@ -79,7 +79,7 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 	rows, err := h.Voting.Ballots.ListReadings(ctx, api.Caller(ctx), in.ID)
 	return api.ConvertAll(rows, err, func(r ballot.OpenReading) readingBody {
 		body := readingBody{
-			VoterID: r.VoterID,
+			VoterID: r.VoterID, Properties: votebody.HomesOf(r.Homes),
 			Entered: votebody.Reading{Choice: r.Entry.Choice, Items: r.Entry.Items, Marked: votebody.MarkedOf(in.ID,
 				r.Entry.Marks),
 				FilledIn: surveybody.FilledIn{Answers: r.EnteredAnswers}},
@@ -90,18 +90,17 @@ func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[
 		if r.ByScrutineer {
 			body.ReadBy.Name = "监票人"
 		}
-		body.Properties = newPropertyBodies(r.Homes)
 		return body
 	})
 }
 
 type numberedBody struct {
-	VoterID    string         `json:"voter_id"`
-	Properties []propertyBody `json:"properties" doc:"the voter's homes; empty for a voter who was removed from the roll"`
-	Version    int            `json:"version"`
-	Channel    vote.Channel   `json:"channel" enum:"online,paper,proxy"`
-	CastAt     time.Time      `json:"cast_at" doc:"the start of the day on which the ballot was cast"`
-	Current    bool           `json:"current" doc:"true if this version of the ballot is the one that counts"`
+	VoterID    string          `json:"voter_id"`
+	Properties []votebody.Home `json:"properties" doc:"the voter's homes; empty for a voter who was removed from the roll"`
+	Version    int             `json:"version"`
+	Channel    vote.Channel    `json:"channel" enum:"online,paper,proxy"`
+	CastAt     time.Time       `json:"cast_at" doc:"the start of the day on which the ballot was cast"`
+	Current    bool            `json:"current" doc:"true if this version of the ballot is the one that counts"`
 }
 
 func (h *handlers) findByNumber(ctx context.Context, in *struct {
@@ -111,6 +110,6 @@ func (h *handlers) findByNumber(ctx context.Context, in *struct {
 	found, err := h.Voting.Ballots.FindByNumber(ctx, in.ID, in.Number)
 	return api.ConvertAll(found, err, func(b ballot.NumberedBallot) numberedBody {
 		return numberedBody{VoterID: b.VoterID, Version: b.Version, Channel: b.Channel, CastAt: b.CastAt, Current: b.Current,
-			Properties: newPropertyBodies(b.Homes)}
+			Properties: votebody.HomesOf(b.Homes)}
 	})
 }

@@ -27,13 +27,7 @@ func (h *handlers) rollChecks(a *api.API) {
 // onReport extends the route with a loader for the motion in the path, which the caller must be allowed to see. The
 // path also names an owner's report of an error in the voter roll; the loader checks that it belongs to that motion.
 func (h *handlers) onReport(r api.Route) api.RouteOn[*model.Motion] {
-	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
-		m, err := h.Voting.FindForStaff(ctx, caller, param("id"))
-		if err != nil {
-			return nil, err
-		}
-		return m, h.Voting.Roll.HasReport(ctx, m.ID, param("report_id"))
-	})
+	return onPart(r, h.Voting.FindForStaff, "report_id", h.Voting.Roll.HasReport)
 }
 
 func (h *handlers) openCheck(ctx context.Context, in *struct {
@@ -45,26 +39,8 @@ func (h *handlers) openCheck(ctx context.Context, in *struct {
 	return h.answerWithMotion(ctx)(h.Voting.Roll.OpenCheck(ctx, api.Caller(ctx), in.ID, in.Body.Until))
 }
 
-type reportedBody struct {
-	ID         string             `json:"id"`
-	PropertyID string             `json:"property_id"`
-	Label      string             `json:"label"`
-	Words      string             `json:"words"`
-	Files      []string           `json:"file_ids"`
-	Status     model.ReportStatus `json:"status" enum:"@report_status"`
-	Answer     string             `json:"answer,omitempty"`
-	At         time.Time          `json:"at"`
-	AnsweredAt *time.Time         `json:"answered_at,omitempty"`
-}
-
-func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[api.List[reportedBody]], error) {
-	rows, err := h.Voting.Roll.ReportsOn(ctx, in.ID)
-	return api.ConvertAll(rows, err, func(r roll.ReportView) reportedBody {
-		return reportedBody{
-			ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: r.Words, Files: r.Files,
-			Status: r.Status, Answer: r.Answer, At: r.At, AnsweredAt: r.AnsweredAt,
-		}
-	})
+func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[api.List[roll.ReportView]], error) {
+	return api.AnswerAll(h.Voting.Roll.ReportsOn(ctx, in.ID))
 }
 
 // ReportPath holds the path parameters that identify an owner's report of an error in a motion's voter roll.
@@ -79,7 +55,7 @@ func (h *handlers) answerReport(ctx context.Context, m *model.Motion, in *struct
 		Outcome model.ReportStatus `json:"outcome" enum:"mended,kept"`
 		Answer  string             `json:"answer" minLength:"1" maxLength:"200"`
 	}
-}) (*api.Body[api.List[reportedBody]], error) {
+}) (*api.Body[api.List[roll.ReportView]], error) {
 	err := h.Voting.Roll.AnswerReport(ctx, api.Caller(ctx), m, in.ReportID,
 		in.Body.Outcome, in.Body.Answer)
 	if err != nil {

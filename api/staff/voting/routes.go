@@ -2,6 +2,8 @@
 package voting
 
 import (
+	"context"
+
 	"gongdi/api"
 	"gongdi/api/app"
 	"gongdi/api/body/votebody"
@@ -45,4 +47,17 @@ func Register(a *api.API, s app.Services) {
 // The caller must be allowed to see it. A single motion within an assembly is rejected; see onQuestion.
 func (h *handlers) onMotion(r api.Route) api.RouteOn[*model.Motion] {
 	return api.On(r, api.ByID(h.Voting.FindCurrent))
+}
+
+// onPart makes a route load the motion in its path with the function find. It then calls has, which checks that the
+// object in the path parameter partParam belongs to that motion.
+func onPart(r api.Route, find func(context.Context, model.Caller, string) (*model.Motion, error), partParam string,
+	has func(ctx context.Context, motionID, id string) error) api.RouteOn[*model.Motion] {
+	return api.On(r, func(ctx context.Context, caller model.Caller, param api.Params) (*model.Motion, error) {
+		m, err := find(ctx, caller, param("id"))
+		if err != nil {
+			return nil, err
+		}
+		return m, has(ctx, m.ID, param(partParam))
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/way"
 	"gongdi/service/voting"
@@ -36,9 +37,7 @@ func newOpenMatters(caller model.Caller, matters way.Matters) []openMatterBody {
 	for i, m := range matters.Open {
 		bodies[i] = openMatterBody{Code: m.Code, Count: m.Count, Message: m.Message, Homes: m.Homes,
 			Own: slices.Equal(m.StaffIDs, []string{caller.ID})}
-		for _, id := range m.StaffIDs {
-			bodies[i].Staff = append(bodies[i].Staff, api.StaffName{ID: id})
-		}
+		bodies[i].Staff = slicex.Map(m.StaffIDs, func(id string) api.StaffName { return api.StaffName{ID: id} })
 	}
 	return bodies
 }

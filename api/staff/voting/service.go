@@ -9,6 +9,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -60,7 +61,7 @@ type unservedNoticeBody struct {
 	Heads       int64              `json:"heads"`
 }
 
-func (h *handlers) newUnservedNoticeBody(a *doors.Announcement) unservedNoticeBody {
+func (h *handlers) newUnservedNoticeBody(a doors.Announcement) unservedNoticeBody {
 	return unservedNoticeBody{NoticeID: a.ID, Title: a.Title, Status: a.StatusAt(h.Voting.Now()),
 		PublishedAt: a.PublishedAt, Heads: a.Heads}
 }
@@ -86,9 +87,7 @@ func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *MotionPa
 	for _, way := range vote.ServiceWays {
 		body.Ways = append(body.Ways, serviceWayBody{Way: way, Count: votebody.CountOf(t.Ways[way])})
 	}
-	for i := range announcements {
-		body.Announcements = append(body.Announcements, h.newUnservedNoticeBody(&announcements[i]))
-	}
+	body.Announcements = slicex.Map(announcements, h.newUnservedNoticeBody)
 	return api.Answer(body), nil
 }
 
@@ -172,7 +171,7 @@ func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *st
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(h.newUnservedNoticeBody(a)), nil
+	return api.Answer(h.newUnservedNoticeBody(*a)), nil
 }
 
 func (h *handlers) writeServiceRecord(ctx context.Context, in *MotionPath) (*api.File, error) {

@@ -16,7 +16,6 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/vote"
 	"gongdi/service/document"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/doors"
@@ -54,16 +53,8 @@ func (h *handlers) findSheet(ctx context.Context, caller model.Caller, param api
 	return foundSheet{sheet, lines}, err
 }
 
-func (h *handlers) printSheets(ctx context.Context, in *struct {
-	Body struct {
-		MotionIDs []string `json:"motion_ids" minItems:"1" maxItems:"5" uniqueItems:"true"`
-		Building  string   `json:"building,omitempty" maxLength:"64"`
-		Unit      string   `json:"unit,omitempty" maxLength:"64"`
-		VoterID   string   `json:"voter_id,omitempty" maxLength:"64" doc:"the id of a voter, to print only that voter's paper"`
-	}
-}) (*api.Stream, error) {
-	papers, err := h.Voting.Doors.PreparePapers(ctx, api.Caller(ctx), doors.Printing{MotionIDs: in.Body.MotionIDs,
-		Building: in.Body.Building, Unit: in.Body.Unit, VoterID: in.Body.VoterID})
+func (h *handlers) printSheets(ctx context.Context, in *struct{ Body doors.Printing }) (*api.Stream, error) {
+	papers, err := h.Voting.Doors.PreparePapers(ctx, api.Caller(ctx), in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -105,17 +96,14 @@ type printedBody struct {
 }
 
 type printedLineBody struct {
-	MotionID      string              `json:"motion_id"`
-	Title         string              `json:"title"`
-	Status        model.Status        `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
-	Items         []itemBody          `json:"items"`
-	VoterID       string              `json:"voter_id"`
-	OwnersMasked  string              `json:"owners_masked"`
-	Properties    []propertyBody      `json:"properties"`
-	Area          quantity.Area       `json:"area_m2"`
-	Participation doors.Participation `json:"participation" enum:"none,online,paper,proxy"`
-	Unconfirmed   bool                `json:"unconfirmed"`
-	Conflict      bool                `json:"conflict"`
+	VoterState
+	MotionID     string          `json:"motion_id"`
+	Title        string          `json:"title"`
+	Status       model.Status    `json:"status" enum:"scheduled,open,counting,closed,cancelled"`
+	Items        []itemBody      `json:"items"`
+	OwnersMasked string          `json:"owners_masked"`
+	Properties   []votebody.Home `json:"properties"`
+	Area         quantity.Area   `json:"area_m2"`
 
 	PaperState  ballot.PaperState         `json:"paper_state,omitempty" enum:"@paper_state" doc:"the state of the latest paper ballot entered for the voter"`
 	Survey      *surveybody.Questionnaire `json:"survey,omitempty" doc:"the survey that is on the same form as the ballot"`
@@ -151,15 +139,11 @@ func (h *handlers) showSheet(ctx context.Context, found foundSheet, _ *struct {
 func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line printedLineBody, err error) {
 	line = printedLineBody{
 		MotionID: l.Motion.ID, Title: l.Motion.Title, Status: l.Motion.StatusAt(h.Voting.Now()),
-		VoterID: l.Voter.ID, OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
-		Participation: doors.ParticipationOf(&l.Voter), Unconfirmed: l.Voter.Unconfirmed > 0,
-		Conflict: l.Voter.OpenConflict > 0, Agenda: votebody.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
+		VoterState: newVoterState(&l.Voter), OwnersMasked: l.Voter.OwnersMasked, Area: l.Voter.Area,
+		Properties: votebody.HomesOf(l.Homes), Agenda: votebody.AgendaOf(l.Motion), ClosesAt: l.Motion.ClosesAt,
 		IsPoll: !l.Motion.IsOwnersVote(), ByNonOwner: l.Voter.CurrentVersion > 0 && !l.Voter.ByOwner,
 	}
-	for _, i := range l.Motion.Items {
-		line.Items = append(line.Items, itemBody(i))
-	}
-	line.Properties = newPropertyBodies(l.Homes)
+	line.Items = slicex.Map(l.Motion.Items, func(i model.Item) itemBody { return itemBody(i) })
 	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
@@ -199,13 +183,9 @@ func (h *handlers) findQuestionnaire(ctx context.Context, motionID string) (*sur
 }
 
 type entryBody struct {
-	MotionID      string              `json:"motion_id" minLength:"1" maxLength:"64"`
-	Choice        vote.Choice         `json:"choice" enum:"@choice"`
-	Items         []string            `json:"items,omitempty" maxItems:"50"`
-	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"spoiled,unsigned,not_owner,no_authority,late,forged"`
-	ReceiptID     string              `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the entry in this motion's receipt log (收票登记); defaults to the receipt_id of the whole sheet"`
-	surveybody.FilledIn
-	votebody.Marked
+	PaperContent
+	MotionID  string `json:"motion_id" minLength:"1" maxLength:"64"`
+	ReceiptID string `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the entry in this motion's receipt log (收票登记); defaults to the receipt_id of the whole sheet"`
 }
 
 type enteredSheetBody struct {
@@ -220,17 +200,9 @@ type enteredLineBody struct {
 func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct {
 	Code string `path:"code"`
 	Body struct {
-		Channel    vote.Channel   `json:"channel" enum:"paper,proxy"`
-		SignedOn   quantity.Date  `json:"signed_on" format:"date"`
-		ReceivedAt *time.Time     `json:"received_at,omitempty"`
-		ReceiptID  string         `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the receipt log (收票登记) entry with which the paper ballot came in"`
-		Proxy      *proxyBody     `json:"proxy,omitempty"`
-		Relation   model.Relation `json:"relation,omitempty" enum:"owner,tenant,family" doc:"in a willingness poll (意愿征询): the signer's relation to the home"`
-		Entries    []entryBody    `json:"entries" minItems:"1" maxItems:"5"`
-		Scans      []string       `json:"scan_file_ids,omitempty" maxItems:"20"`
-		Reason     string         `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
-
-		RepresentationID string `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
+		PaperHandIn
+		Relation model.Relation `json:"relation,omitempty" enum:"owner,tenant,family" doc:"in a willingness poll (意愿征询): the signer's relation to the home"`
+		Entries  []entryBody    `json:"entries" minItems:"1" maxItems:"5"`
 	}
 }) (*api.Body[enteredSheetBody], error) {
 	voters := slicex.ToMap(found.lines, func(l doors.SheetLine) (string, string) { return l.Motion.ID, l.Voter.ID })
@@ -242,16 +214,11 @@ func (h *handlers) enterSheet(ctx context.Context, found foundSheet, in *struct 
 			return nil, fault.InvalidField(fmt.Sprintf("body.entries[%d].motion_id", i), "这张纸上没有这个事项，或者填写了两次")
 		}
 		delete(voters, e.MotionID)
-		p := ballot.Paper{
-			MotionID: e.MotionID, VoterID: voter, Channel: in.Body.Channel, Choice: e.Choice,
-			Items:         e.Items,
-			InvalidReason: e.InvalidReason, SignedOn: in.Body.SignedOn,
-			ReceivedAt: in.Body.ReceivedAt,
-			ReceiptID:  cmp.Or(e.ReceiptID, in.Body.ReceiptID), Reason: in.Body.Reason,
-			Relation: in.Body.Relation, RepresentationID: in.Body.RepresentationID, Form: e.ToForm(),
-			Proxy: (*ballot.Proxy)(in.Body.Proxy),
-		}
-		if err := addMarks(&p, e.Marked); err != nil {
+		paper := paperBody{PaperHandIn: in.Body.PaperHandIn, PaperContent: e.PaperContent, Relation: in.Body.Relation}
+		paper.ReceiptID = cmp.Or(e.ReceiptID, in.Body.ReceiptID)
+		paper.Scans = nil // They are attached to the whole sheet.
+		p, err := paper.toPaper(e.MotionID, voter)
+		if err != nil {
 			return nil, motion.RelocateFieldErrors(err, "body.", fmt.Sprintf("body.entries[%d].", i))
 		}
 		entries = append(entries, p)

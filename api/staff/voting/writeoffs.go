@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -41,12 +42,10 @@ type writeOffBody struct {
 }
 
 func newWriteOffs(caller model.Caller, m *model.Motion) []writeOffBody {
-	bodies := make([]writeOffBody, len(m.WriteOffs))
-	for i, w := range m.WriteOffs {
-		bodies[i] = writeOffBody{ID: w.ID, Sheets: w.Sheets, Reason: w.Reason, At: w.At,
+	return slicex.Map(m.WriteOffs, func(w model.WriteOff) writeOffBody {
+		return writeOffBody{ID: w.ID, Sheets: w.Sheets, Reason: w.Reason, At: w.At,
 			StatementBody: newStatement(caller, m, w.StaffID, w.ConfirmedBy)}
-	}
-	return bodies
+	})
 }
 
 // WriteOffPath holds the path parameters that identify a write-off of a motion.

@@ -45,10 +45,10 @@ const (
 
 // GrantRequest is an owner's request to let another person vote for them (委托).
 type GrantRequest struct {
-	VoterID    string
-	MotionID   string // If empty, the grant is not limited to one motion.
-	AgentPhone string // If empty, anybody who has the token and may be an agent can accept.
-	Until      time.Time
+	VoterID    string    `json:"voter_id" minLength:"1" maxLength:"64"`
+	MotionID   string    `json:"motion_id,omitempty" maxLength:"64"` // If empty, the grant is not limited to one motion.
+	AgentPhone string    `json:"agent_phone,omitempty" maxLength:"20" doc:"the agent's phone number; if given, only a resident who has verified this number may accept the grant"`
+	Until      time.Time `json:"until"`
 }
 
 // GrantDetails is a proxy grant (委托) with the homes that it covers.

@@ -35,12 +35,14 @@ const GrantNameField vault.Field = "grant.name"
 //
 // Law: Civil Code art. 165.
 type PaperGrant struct {
-	VoterID, MotionID string
-	Principal         string // The name of the owner who signed.
-	Agent, AgentPhone string
-	Scope             string
-	Until             time.Time
-	Pictures          []string
+	VoterID    string    `json:"voter_id" minLength:"1" maxLength:"64"`
+	MotionID   string    `json:"motion_id,omitempty" maxLength:"64" doc:"the id of the motion that the grant covers; if omitted, the grant covers every motion in its period"`
+	Principal  string    `json:"principal" minLength:"1" maxLength:"50" doc:"the name of the owner who signed the power of attorney"`
+	Agent      string    `json:"agent" minLength:"1" maxLength:"50"`
+	AgentPhone string    `json:"agent_phone" minLength:"1" maxLength:"20"`
+	Scope      string    `json:"scope" minLength:"1" maxLength:"200"`
+	Until      time.Time `json:"until"`
+	Pictures   []string  `json:"file_ids" minItems:"1" maxItems:"9"`
 }
 
 // EnterGrant records a power of attorney on paper. Another staff member must approve it; see DecideGrant.

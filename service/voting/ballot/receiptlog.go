@@ -25,15 +25,16 @@ import (
 // NewReceipt is a new entry for the receipt log (收票登记). It records that named people collected paper ballots from a
 // ballot box, at a door, at the counter or by post.
 type NewReceipt struct {
-	MotionID   string
-	Way        string
-	Place      string
-	Sheets     int
-	Collectors []string
-	ReceivedAt time.Time
+	Way        string    `json:"way" enum:"@receipt_way"`
+	Place      string    `json:"place" minLength:"1" maxLength:"200"`
+	Sheets     int       `json:"sheets" minimum:"1" maximum:"100000"`
+	Collectors []string  `json:"collectors" minItems:"1" maxItems:"6" doc:"the names of the people who collected the papers"`
+	ReceivedAt time.Time `json:"received_at"`
 
-	AlreadyEntered bool   // The papers were typed before they were logged (补登).
-	Reason         string // Needed after the first end of an owners' vote's counting, and otherwise ignored.
+	AlreadyEntered bool   `json:"already_entered,omitempty" doc:"says that these papers were typed before they are logged (补登), so that the seal does not wait for them"`
+	Reason         string `json:"reason,omitempty" maxLength:"200" doc:"why the papers are logged only now; required after the first end of an owners' vote's counting, and printed in the result"`
+
+	MotionID string `json:"-"`
 }
 
 const receiptCollectors vault.Field = "paper_receipt.collectors"

@@ -30,13 +30,12 @@ const (
 
 // NewDelivery is the delivery of a ballot to a voter (送达), as staff report it.
 type NewDelivery struct {
-	VoterID        string
-	Way            model.DeliveryWay
-	TrackingNumber string        // For a registered letter.
-	ServedOn       quantity.Date // The day of delivery; today if empty.
-	// Files are the file IDs of pictures that prove the delivery: of the signature, the letterbox or the post office's
-	// receipt.
-	Files []string
+	Way            model.DeliveryWay `json:"way" enum:"handed,posted,letter,announced" doc:"how the ballot was delivered; announced requires a published notice to unserved voters (未送达公告) that lists the voter"`
+	Files          []string          `json:"file_ids,omitempty" maxItems:"10" doc:"the file ids of pictures of the signature or of what was posted"`
+	TrackingNumber string            `json:"tracking_number,omitempty" maxLength:"64" doc:"for a letter: the tracking number"`
+	ServedOn       quantity.Date     `json:"served_on,omitempty" format:"date" doc:"the date of delivery; defaults to today"`
+
+	VoterID string `json:"-"`
 }
 
 // RecordDelivery records that a voter was given the ballot (送达). A repeated request returns the first record. The

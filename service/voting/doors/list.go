@@ -194,8 +194,12 @@ func ParticipationOf(v *model.RollVoter) Participation {
 
 // OfficeWork counts what awaits staff in a running motion, such as paper ballots to check, conflicts and disputes.
 type OfficeWork struct {
-	Bindings, Papers, Conflicts, Disputes, Corrections int64
-	Unserved                                           int
+	Bindings    int64 `json:"bindings" doc:"the number of residents' binding requests in the estate that await verification by staff"`
+	Papers      int64 `json:"papers" doc:"the number of paper ballots that await their second check"`
+	Conflicts   int64 `json:"conflicts" doc:"the number of paper ballots that differ from the voter's ballot on the phone"`
+	Disputes    int64 `json:"disputes" doc:"the number of open disputes between co-owners over a ballot"`
+	Corrections int64 `json:"roll_corrections" doc:"the number of roll corrections, including those already decided"`
+	Unserved    int   `json:"unserved" doc:"in an owners' vote, from three days before voting closes: the number of voters neither served nor announced (未送达)"`
 }
 
 const officeWork = `SELECT

@@ -41,10 +41,11 @@ const privacyLine = "个人信息说明：所填信息仅用于本次表决的�
 
 // Printing is a request to print paper ballots for one or several motions of the same estate.
 type Printing struct {
-	MotionIDs      []string
-	Building, Unit string // Filters; empty selects all.
-	VoterID        string // If set, only this voter's ballot is printed.
-	ByPost         bool   // For CheckPrinting only: check the letters of PrepareLetters instead.
+	MotionIDs []string `json:"motion_ids" minItems:"1" maxItems:"5" uniqueItems:"true"`
+	Building  string   `json:"building,omitempty" maxLength:"64"` // Empty selects all, as for Unit.
+	Unit      string   `json:"unit,omitempty" maxLength:"64"`
+	VoterID   string   `json:"voter_id,omitempty" maxLength:"64" doc:"the id of a voter, to print only that voter's paper"`
+	ByPost    bool     `json:"-"` // For CheckPrinting only: check the letters of PrepareLetters instead.
 }
 
 // PreparePapers stores a sheet (printed ballot) for each selected voter, with a code that identifies the voter and the

@@ -20,9 +20,9 @@ const visitNote vault.Field = "door_visit.note"
 // VisitNote is the result of a door-to-door visit. At is the time of the visit, if it is reported later, such as from a
 // stairwell without signal; nil means now.
 type VisitNote struct {
-	Result model.VisitResult
-	Note   string
-	At     *time.Time
+	Result model.VisitResult `json:"result" enum:"@visit"`
+	Note   string            `json:"note,omitempty" maxLength:"200"`
+	At     *time.Time        `json:"at,omitempty" doc:"when the visit was made, for a visit that is reported later; defaults to now"`
 }
 
 // maxVisitReportDelay is how long after a visit it may still be reported.

@@ -206,10 +206,15 @@ func PictureOf(id string) model.About { return model.About{Type: "roll_report", 
 
 // ReportView is an owner's report of an error on a voter roll, with the decrypted text and pictures shown to staff.
 type ReportView struct {
-	model.RollReport
-	Label string
-	Words string
-	Files []string
+	ID         string             `json:"id"`
+	PropertyID string             `json:"property_id"`
+	Label      string             `json:"label"`
+	Words      string             `json:"words"`
+	Files      []string           `json:"file_ids"`
+	Status     model.ReportStatus `json:"status" enum:"@report_status"`
+	Answer     string             `json:"answer,omitempty"`
+	At         time.Time          `json:"at"`
+	AnsweredAt *time.Time         `json:"answered_at,omitempty"`
 }
 
 const (
@@ -263,7 +268,8 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView,
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, ReportView{RollReport: r.RollReport, Label: r.Label, Words: words, Files: pictures})
+		out = append(out, ReportView{ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, Words: words, Files: pictures,
+			Status: r.Status, Answer: r.Answer, At: r.At, AnsweredAt: r.AnsweredAt})
 	}
 	return out, nil
 }
