@@ -155,15 +155,8 @@ func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 }
 
 func readStored(db *gorm.DB, where string, args ...any) ([]*Doubt, error) {
-	var rows []model.Doubt
-	if err := db.Raw("SELECT * FROM doubts WHERE "+where, args...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the stored doubts: %w", err)
-	}
-	all := make([]*Doubt, len(rows))
-	for i := range rows {
-		all[i] = &Doubt{Doubt: rows[i]}
-	}
-	return all, nil
+	rows, err := store.All[model.Doubt](db, "the stored doubts", "SELECT * FROM doubts WHERE "+where, args...)
+	return slicex.Map(rows, func(row model.Doubt) *Doubt { return &Doubt{Doubt: row} }), err
 }
 
 func findDoubtByID(all []*Doubt, id string) *Doubt {

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
@@ -28,11 +29,7 @@ func readQuestions(tx *gorm.DB, matches func(*model.Motion) bool, query string, 
 	}
 	var found []*model.Motion
 	for i := range rows {
-		for _, m := range rows[i].Motions() {
-			if matches(m) {
-				found = append(found, m)
-			}
-		}
+		found = append(found, slicex.Filter(rows[i].Motions(), matches)...)
 	}
 	return found, nil
 }

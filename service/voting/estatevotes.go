@@ -2,7 +2,6 @@ package voting
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
 	"gongdi/service/evidence"
@@ -79,18 +79,11 @@ func readStoredResults(tx *gorm.DB, motions []*model.Motion) (map[string]model.R
 			sealed = append(sealed, m.VoteID())
 		}
 	}
-	results := map[string]model.Result{}
 	if len(sealed) == 0 {
-		return results, nil
+		return map[string]model.Result{}, nil
 	}
-	var rows []model.Result
-	if err := tx.Raw(resultsOfMotions, sealed).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the results of estates' votes: %w", err)
-	}
-	for _, row := range rows {
-		results[row.MotionID] = row
-	}
-	return results, nil
+	rows, err := store.All[model.Result](tx, "the results of estates' votes", resultsOfMotions, sealed)
+	return slicex.KeyBy(rows, func(r model.Result) string { return r.MotionID }), err
 }
 
 // OutcomeOf returns a motion's outcome for the renewal scheme or lift plan that ref identifies. If the motion chose

@@ -32,11 +32,9 @@ type heartbeat struct {
 }
 
 func readHeartbeat(ctx context.Context, db *store.DB) (seen time.Time, err error) {
-	var row heartbeat
-	if err := db.Read(ctx).Raw("SELECT * FROM heartbeats WHERE name = 'server'").Scan(&row).Error; err != nil {
-		return seen, fmt.Errorf("read when a server last ran: %w", err)
-	}
-	return row.SeenAt, nil
+	row, err := store.Value[heartbeat](db.Read(ctx), "when a server last ran",
+		"SELECT * FROM heartbeats WHERE name = 'server'")
+	return row.SeenAt, err
 }
 
 // HasHeartbeat reports whether a server has run on a database, so that DetectOutage works without StartHeartbeat.

@@ -6,6 +6,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/messages"
@@ -29,12 +30,9 @@ func (s *Service) paperWarnings(tx *gorm.DB, m *model.Motion, homes []model.Roll
 	if err := tx.Raw(usableAccounts).Scan(&accounts).Error; err != nil {
 		return nil, fmt.Errorf("find who could check the papers of motion %s: %w", m.ID, err)
 	}
-	checkers := 0
-	for _, a := range accounts {
-		if a.Role.May(model.CheckPaper) && model.IsWithinArea(m.AreaCode, a.AreaCode) {
-			checkers++
-		}
-	}
+	checkers := slicex.Count(accounts, func(a model.Staff) bool {
+		return a.Role.May(model.CheckPaper) && model.IsWithinArea(m.AreaCode, a.AreaCode)
+	})
 	if checkers < 2 {
 		out = append(out, motion.Remark{Code: "no_second_checker",
 			Message: m.Reword("纸质票须两人核对，但本辖区没有第二个可以核对的账号，未经核对的纸质票不计入。") +

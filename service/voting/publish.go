@@ -127,7 +127,8 @@ func (s *Service) checkBeforePublish(tx *gorm.DB, m *model.Motion, r *roll.Roll,
 	if !m.ClosesAt.After(now) {
 		f.Missing = append(f.Missing, motion.Remark{Code: "closes_at_past", Message: "截止时间已经过去"})
 	}
-	if n := countLacking(r, func(p model.RollProperty) bool { return p.Area == nil }); m.IsOwnersVote() && n > 0 {
+	lacksArea := func(p model.RollProperty) bool { return p.Area == nil }
+	if n := slicex.Count(r.Properties, lacksArea); m.IsOwnersVote() && n > 0 {
 		f.Missing = append(f.Missing, motion.NewRemark("area_unknown", "名册中有 %d 套房屋面积不明，业主表决须先补全", n))
 	}
 	f.Unsourced = listUnsourced(m, r)
@@ -177,11 +178,11 @@ func (s *Service) publishWarnings(m *model.Motion, r *roll.Roll, now time.Time) 
 	unlawful := func(p model.RollProperty) bool {
 		return p.Area != nil && (p.AreaSource == model.AreaUnknown || p.AreaSource == model.AreaDeclared)
 	}
-	if n := countLacking(r, unlawful); n > 0 {
+	if n := slicex.Count(r.Properties, unlawful); n > 0 {
 		out = append(out, motion.NewRemark("area_source_missing", "%d 套房屋的面积没有注明登记、实测或合同来源", n))
 	}
 	unknown := func(p model.RollProperty) bool { return p.OwnerIDs == "" }
-	if n := countLacking(r, unknown); n > 0 {
+	if n := slicex.Count(r.Properties, unknown); n > 0 {
 		out = append(out, motion.NewRemark("owner_unknown", "%d 套房屋产权人不明，各按一人计算", n))
 	}
 	return out
@@ -194,8 +195,4 @@ func listUnsourced(m *model.Motion, r *roll.Roll) (ids []string) {
 		}
 	}
 	return ids
-}
-
-func countLacking(r *roll.Roll, lacks func(model.RollProperty) bool) int {
-	return slicex.Count(r.Properties, lacks)
 }

@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
@@ -67,20 +68,16 @@ func (s *Service) readStanding(db *gorm.DB, a *answer) (*standingAnswer, error) 
 	if a.SurveyID != "" {
 		query = standingResponse
 	}
-	var found []*standingAnswer
 	values := map[string]any{"author": a.ResidentID, "home": a.PropertyID, "motion": a.MotionID, "voter": a.VoterID,
 		"survey": a.SurveyID, "now": s.Now()}
-	if err := db.Raw(query, values).Scan(&found).Error; err != nil {
-		return nil, fmt.Errorf("read what counts instead of waiting answer %s: %w", a.ID, err)
-	}
-	if len(found) == 0 {
-		return nil, nil
+	standing, err := store.First[standingAnswer](db, "what counts instead of waiting answer "+a.ID, query, values)
+	if err != nil || standing == nil {
+		return nil, err
 	}
 	q, err := findQuestion(db, a.subject(), a.PropertyID, "")
 	if err != nil {
 		return nil, err
 	}
-	standing := found[0]
 	standing.isAuthors = standing.ResidentID == a.ResidentID
 	standing.isOpen = q.describe(s.Now()).CanAnswer
 	return standing, nil

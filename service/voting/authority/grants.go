@@ -362,10 +362,8 @@ func readGrantDetails(tx *gorm.DB, grants []model.Grant) ([]GrantDetails, error)
 	if len(grants) == 0 {
 		return nil, nil
 	}
-	var ids, used []string
-	for _, g := range grants {
-		ids = append(ids, g.ID)
-	}
+	ids := slicex.Map(grants, func(g model.Grant) string { return g.ID })
+	var used []string
 	var rows []struct{ GrantID, PropertyID, Label string }
 	if err := tx.Raw(homesOfGrants, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the homes of grants: %w", err)

@@ -170,14 +170,7 @@ func (s *Service) listScrutineers(db *gorm.DB, query, motionID string) ([]NamedS
 
 // RequireScrutineer returns fault.ErrNotFound unless the caller is a current scrutineer (监票人) of the motion.
 func (s *Service) RequireScrutineer(ctx context.Context, caller model.Caller, motionID string) error {
-	var n int64
-	if err := s.DB.Read(ctx).Raw(
-		"SELECT COUNT(*) FROM scrutineers WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NULL", motionID,
-		caller.ID).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find a scrutineer of motion %s: %w", motionID, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
+	const query = "SELECT motion_id FROM scrutineers WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NULL"
+	_, err := store.One[model.Scrutineer](s.DB.Read(ctx), "a scrutineer of motion "+motionID, query, motionID, caller.ID)
+	return err
 }

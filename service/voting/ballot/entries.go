@@ -89,21 +89,14 @@ func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID
 	if err != nil {
 		return nil, err
 	}
-	versions, labels, codes := map[string][]model.Ballot{}, map[string][]string{}, map[string]string{}
-	for _, b := range ballots {
-		versions[b.VoterID] = append(versions[b.VoterID], b)
-	}
-	for _, h := range homes {
-		labels[h.VoterID] = append(labels[h.VoterID], h.Label)
-	}
-	for _, sheet := range sheets {
-		codes[sheet.ID] = sheet.Code
-	}
+	versions := slicex.GroupBy(ballots, func(b model.Ballot) string { return b.VoterID })
+	homesOf := slicex.GroupBy(homes, func(h model.RollProperty) string { return h.VoterID })
+	codes := slicex.ToMap(sheets, func(sheet model.Sheet) (string, string) { return sheet.ID, sheet.Code })
 	lacksScan := slicex.ToMap(papers, func(p StaffPaper) (string, bool) { return p.VoterID, !p.HasScan })
 	var out []PaperStatus
 	for _, v := range voters {
 		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {
-			status.Homes = labels[v.ID]
+			status.Homes = slicex.Map(homesOf[v.ID], func(h model.RollProperty) string { return h.Label })
 			status.AcceptedMark = MarkAccepted(latestPaper(versions[v.ID]), caller)
 			status.ScanMissing = lacksScan[v.ID] && !status.Accepted
 			out = append(out, status)

@@ -113,8 +113,5 @@ func (s *Service) decryptForArchive(b *model.Ballot) {
 func LastCastAt(tx *gorm.DB, motionID string, until time.Time) (time.Time, error) {
 	last, err := store.Value[model.Ballot](tx, "the last ballot of motion "+motionID,
 		"SELECT cast_at FROM ballots WHERE motion_id = ? AND cast_at <= ? ORDER BY cast_at DESC LIMIT 1", motionID, until)
-	if err != nil {
-		return time.Time{}, err
-	}
-	return last.CastAt, nil
+	return last.CastAt, err
 }

@@ -2,8 +2,8 @@ package ballot
 
 import (
 	"context"
-	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting/motion"
 )
@@ -30,9 +30,5 @@ func (s *Service) SumOwnPapers(ctx context.Context, caller model.Caller, m *mode
 	if m.IsOwnersVote() || !m.IsPlain() || s.Now().Before(m.ClosesAt) {
 		return nil, nil
 	}
-	var totals OwnTotals
-	if err := s.DB.Read(ctx).Raw(ownTotals, m.ID, caller.ID).Scan(&totals).Error; err != nil {
-		return nil, fmt.Errorf("add up a clerk's papers of motion %s: %w", m.ID, err)
-	}
-	return &totals, nil
+	return store.First[OwnTotals](s.DB.Read(ctx), "a clerk's totals in motion "+m.ID, ownTotals, m.ID, caller.ID)
 }

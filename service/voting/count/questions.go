@@ -80,10 +80,7 @@ func (t *Tally) setSeating(options []model.Option, s vote.Seating) {
 }
 
 func (t *Tally) summarise() {
-	verdicts := make([]vote.Result, len(t.Motions))
-	for i, q := range t.Motions {
-		verdicts[i] = q.Result
-	}
+	verdicts := slicex.Map(t.Motions, func(q *Tally) vote.Result { return q.Result })
 	t.Result = vote.Summarise(t.Rule.Attendance(t.Totals), verdicts)
 }
 

@@ -1,8 +1,6 @@
 package count
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
@@ -68,11 +66,7 @@ func countSilent(tx *gorm.DB, m *model.Motion) (*vote.Count, error) {
 	if m.Silence == nil || !m.IsOwnersVote() {
 		return nil, nil
 	}
-	var silent vote.Count
-	if err := tx.Raw(silentVoters, m.ID, true, m.ClosesAt).Scan(&silent).Error; err != nil {
-		return nil, fmt.Errorf("count the silent voters of motion %s: %w", m.ID, err)
-	}
-	return &silent, nil
+	return store.First[vote.Count](tx, "the silent voters of motion "+m.ID, silentVoters, m.ID, true, m.ClosesAt)
 }
 
 func (t *Tally) readingOf(rule model.Silence, silent vote.Count) *SilenceRuleResult {

@@ -298,11 +298,8 @@ func (t *Tally) WithheldChannels() []bool {
 
 // WithheldProofs reports for each kind of identity proof in the tally whether its count is hidden from residents.
 func (t *Tally) WithheldProofs() []bool {
-	totals := make([]vote.Totals, 0, len(t.Proofs))
-	for _, p := range t.Proofs {
-		// The count is of participants; their choices are not shown.
-		totals = append(totals, vote.Totals{Agree: p.Count})
-	}
+	// The count is of participants; their choices are not shown.
+	totals := slicex.Map(t.Proofs, func(p Proof) vote.Totals { return vote.Totals{Agree: p.Count} })
 	return partsToHide(totals)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/voting/roll"
@@ -25,10 +26,8 @@ func (s *Service) FindOwnerChanges(ctx context.Context, caller model.Caller, vot
 		return found, nil
 	}
 	db := s.DB.Read(ctx)
-	var homeIDs, ownerIDs []string
-	for _, home := range homes {
-		homeIDs = append(homeIDs, home.PropertyID)
-	}
+	homeIDs := slicex.Map(homes, func(h model.RollProperty) string { return h.PropertyID })
+	var ownerIDs []string
 	byHome, err := roll.ListOwners(db, s.Vault, voteID, homeIDs)
 	if err != nil {
 		return found, err

@@ -4,7 +4,9 @@ import (
 	"context"
 	"regexp"
 	"slices"
+	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -73,14 +75,9 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, m *model.Mo
 	}
 	rows := make([]document.Reminder, 0, len(doors))
 	for _, door := range doors {
-		r := document.Reminder{Building: door.Building, Unit: door.Unit, Who: door.OwnersMasked}
-		for i, p := range door.Properties {
-			if i > 0 {
-				r.Homes += "、"
-			}
-			r.Homes += p.Label
-		}
-		rows = append(rows, r)
+		labels := slicex.Map(door.Properties, func(p model.RollProperty) string { return p.Label })
+		rows = append(rows, document.Reminder{Building: door.Building, Unit: door.Unit, Who: door.OwnersMasked,
+			Homes: strings.Join(labels, "、")})
 	}
 	return rows, total, nil
 }

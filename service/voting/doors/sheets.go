@@ -379,10 +379,8 @@ func (s *Service) ownerNames(tx *gorm.DB, homes []model.RollProperty, printed ti
 
 func (s *Service) addOwnerNames(tx *gorm.DB, names map[string][]string, voteID string, homes []model.RollProperty,
 	printed time.Time) error {
-	var homeIDs, ownerIDs []string
-	for _, h := range homes {
-		homeIDs = append(homeIDs, h.PropertyID)
-	}
+	homeIDs := slicex.Map(homes, func(h model.RollProperty) string { return h.PropertyID })
+	var ownerIDs []string
 	byHome, err := roll.ListOwners(tx, s.Vault, voteID, homeIDs)
 	if err != nil {
 		return err

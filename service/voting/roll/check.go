@@ -123,13 +123,8 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 		caller.ID).Scan(&reports).Error; err != nil {
 		return nil, fmt.Errorf("read the reports on motion %s: %w", m.ID, err)
 	}
-	byVoter, voters := map[string][]model.RollProperty{}, map[string]model.RollVoter{}
-	for _, p := range r.Properties {
-		byVoter[p.VoterID] = append(byVoter[p.VoterID], p)
-	}
-	for _, v := range r.Voters {
-		voters[v.ID] = v
-	}
+	byVoter := slicex.GroupBy(r.Properties, func(p model.RollProperty) string { return p.VoterID })
+	voters := slicex.KeyBy(r.Voters, func(v model.RollVoter) string { return v.ID })
 	var out []Entry
 	for _, p := range r.Properties {
 		if !slices.Contains(own, p.PropertyID) {
@@ -137,11 +132,7 @@ func (s *Service) entriesOf(db *gorm.DB, caller model.Caller, m *model.Motion, o
 		}
 		e := Entry{MotionID: m.ID, Title: m.Masked().Title, Until: *m.CheckUntil, Home: p,
 			OwnersMasked: voters[p.VoterID].OwnersMasked, VoterArea: voters[p.VoterID].Area}
-		for _, other := range byVoter[p.VoterID] {
-			if other.PropertyID != p.PropertyID {
-				e.With = append(e.With, other)
-			}
-		}
+		e.With = slicex.Filter(byVoter[p.VoterID], func(h model.RollProperty) bool { return h.PropertyID != p.PropertyID })
 		e.Reports = slicex.Filter(reports, func(report model.RollReport) bool { return report.PropertyID == p.PropertyID })
 		out = append(out, e)
 	}
@@ -276,14 +267,9 @@ func (s *Service) ReportsOn(ctx context.Context, motionID string) ([]ReportView,
 
 // HasReport returns fault.ErrNotFound unless the voter roll report belongs to the motion.
 func (s *Service) HasReport(ctx context.Context, motionID, id string) error {
-	var n int64
-	if err := s.DB.Read(ctx).Raw("SELECT COUNT(*)"+fromReports+" AND r.id = ?", motionID, id).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find report %s: %w", id, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
+	_, err := store.One[model.RollReport](s.DB.Read(ctx), "report "+id, "SELECT r.id"+fromReports+" AND r.id = ?",
+		motionID, id)
+	return err
 }
 
 const answerReport = `UPDATE roll_reports SET status = ?, answer = ?, answered_by = ?, answered_at = ?

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 )
 
@@ -22,11 +23,9 @@ type redrawing struct {
 
 func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *redrawing {
 	d := &redrawing{
-		standing: map[string]model.RollProperty{}, fresh: map[string]model.RollProperty{}, mates: map[string][]string{},
-		named: map[string]bool{}, done: map[string]bool{},
-	}
-	for _, p := range standing {
-		d.standing[p.PropertyID] = p
+		standing: slicex.KeyBy(standing, func(p model.RollProperty) string { return p.PropertyID }),
+		fresh:    map[string]model.RollProperty{}, mates: map[string][]string{},
+		named: slicex.Set(named), done: map[string]bool{},
 	}
 	for _, p := range fresh.Properties {
 		if was, on := d.standing[p.PropertyID]; on { // a renumbered home keeps its published address
@@ -34,9 +33,6 @@ func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *r
 		}
 		d.fresh[p.PropertyID] = p
 		d.mates[p.VoterID] = append(d.mates[p.VoterID], p.PropertyID)
-	}
-	for _, id := range named {
-		d.named[id] = true
 	}
 	return d
 }
