@@ -453,7 +453,7 @@ schemas:
     invalid_reason: 纸质票无效的原因
   ResidentPaperBody:
     signed_on: 签字日期
-  ResidentPropertyBody:
+  Home:
     label: 门牌
   Receipt:
     version: 这是第几次投票

@@ -25,45 +25,45 @@ import (
 // MotionBody is a motion (表决事项) as staff see it. Other packages' responses use it too. It must stay exported also
 // because publishedBody embeds it, and the OpenAPI description omits unexported embedded types.
 type MotionBody struct {
-	ID          string                   `json:"id"`
-	Status      model.Status             `json:"status" enum:"@motion_status"`
-	Scope       scopeBody                `json:"scope"`
-	Estate      string                   `json:"estate_id"`
-	Kind        model.MotionKind         `json:"kind" enum:"@motion_kind"`
-	Subject     model.Subject            `json:"subject" enum:"@motion_subject"`
-	Convener    string                   `json:"convener"`
-	BallotBox   string                   `json:"ballot_box" doc:"the place where paper ballots are handed in, as named on notices and ballots"`
-	Title       string                   `json:"title"`
-	Text        string                   `json:"text"`
-	Question    string                   `json:"question" doc:"the one-sentence question shown on the phone and on paper; fixed at publication"`
-	Summary     string                   `json:"summary"`
-	Version     string                   `json:"version_sm3,omitempty" doc:"the SM3 digest of the version of the scheme or lift plan that is voted on"`
-	Items       []itemBody               `json:"items"`
-	IncludeUses []model.Use              `json:"include_uses" enum:"@use"`
-	Rule        votebody.Rule            `json:"rule"`
-	LiveTally   model.LiveTally          `json:"live_tally" enum:"@live_tally"`
-	PaperCheck  model.PaperCheck         `json:"paper_check" enum:"@paper_check"`
-	DoorList    bool                     `json:"door_list" doc:"true if the result shows which homes took part, and by which channel"`
-	DemandProof model.Proof              `json:"demand_proof" enum:"roster_phone,document,in_person,"`
-	OpensAt     time.Time                `json:"opens_at"`
-	ClosesAt    time.Time                `json:"closes_at"`
-	CountUntil  time.Time                `json:"count_until"`
-	PublishedAt *time.Time               `json:"published_at"`
-	SealedAt    *time.Time               `json:"sealed_at"`
-	Hold        api.Maybe[votebody.Hold] `json:"hold" doc:"the hold (暂缓封存) that keeps the result from being sealed until the street office decides"`
-	ClosedEarly bool                     `json:"closed_early"`
-	Cancelled   *votebody.Cancelled      `json:"cancelled,omitempty"`
-	Roll        api.Maybe[rollBody]      `json:"roll"`
-	CreatedAt   time.Time                `json:"created_at"`
-	Allowed     []string                 `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"the actions that the caller may perform on the motion now"`
-	SurveyID    string                   `json:"survey_id,omitempty" doc:"the id of the survey on the same form as the ballot; returned when a single motion is read, not in lists"`
-	Files       []string                 `json:"file_ids,omitempty" doc:"the ids of the motion's attachments; returned when a single motion is read, not in lists"`
-	Silence     *silenceBody             `json:"silence_rule,omitempty"`
-	Registry    *roll.RegistryChanges    `json:"registry_changes,omitempty" doc:"the differences between the roll and the registry; returned to callers who may read the registry, not in lists"`
-	Waiting     *doors.OfficeWork        `json:"waiting,omitempty" doc:"counts of the work that awaits staff, by kind; returned when a single motion is read, not in lists"`
-	OtherMatter bool                     `json:"other_matter,omitempty" doc:"true if the motion is a willingness poll that supersedes no earlier poll and counts for no project"`
-	Superseded  *votebody.SealedMotion   `json:"superseded_by,omitempty" doc:"the later willingness poll that counts instead of this one; not returned in lists"`
-	Result      *resultNoticeBody        `json:"result_notice,omitempty" doc:"the notice that announces the motion's result; not returned in lists"`
+	ID          string                    `json:"id"`
+	Status      model.Status              `json:"status" enum:"@motion_status"`
+	Scope       scopeBody                 `json:"scope"`
+	Estate      string                    `json:"estate_id"`
+	Kind        model.MotionKind          `json:"kind" enum:"@motion_kind"`
+	Subject     model.Subject             `json:"subject" enum:"@motion_subject"`
+	Convener    string                    `json:"convener"`
+	BallotBox   string                    `json:"ballot_box" doc:"the place where paper ballots are handed in, as named on notices and ballots"`
+	Title       string                    `json:"title"`
+	Text        string                    `json:"text"`
+	Question    string                    `json:"question" doc:"the one-sentence question shown on the phone and on paper; fixed at publication"`
+	Summary     string                    `json:"summary"`
+	Version     string                    `json:"version_sm3,omitempty" doc:"the SM3 digest of the version of the scheme or lift plan that is voted on"`
+	Items       []itemBody                `json:"items"`
+	IncludeUses []model.Use               `json:"include_uses" enum:"@use"`
+	Rule        votebody.Rule             `json:"rule"`
+	LiveTally   model.LiveTally           `json:"live_tally" enum:"@live_tally"`
+	PaperCheck  model.PaperCheck          `json:"paper_check" enum:"@paper_check"`
+	DoorList    bool                      `json:"door_list" doc:"true if the result shows which homes took part, and by which channel"`
+	DemandProof model.Proof               `json:"demand_proof" enum:"roster_phone,document,in_person,"`
+	OpensAt     time.Time                 `json:"opens_at"`
+	ClosesAt    time.Time                 `json:"closes_at"`
+	CountUntil  time.Time                 `json:"count_until"`
+	PublishedAt *time.Time                `json:"published_at"`
+	SealedAt    *time.Time                `json:"sealed_at"`
+	Hold        api.Maybe[votebody.Hold]  `json:"hold" doc:"the hold (暂缓封存) that keeps the result from being sealed until the street office decides"`
+	ClosedEarly bool                      `json:"closed_early"`
+	Cancelled   *votebody.Cancelled       `json:"cancelled,omitempty"`
+	Roll        api.Maybe[rollBody]       `json:"roll"`
+	CreatedAt   time.Time                 `json:"created_at"`
+	Allowed     []string                  `json:"allowed" enum:"edit,discard,roll_check,publish,copy,extend,cancel,visit,print_papers,enter_paper,check_paper,close,resume,void_ballots,export_result,export_evidence" doc:"the actions that the caller may perform on the motion now"`
+	SurveyID    string                    `json:"survey_id,omitempty" doc:"the id of the survey on the same form as the ballot; returned when a single motion is read, not in lists"`
+	Files       []string                  `json:"file_ids,omitempty" doc:"the ids of the motion's attachments; returned when a single motion is read, not in lists"`
+	Silence     *silenceBody              `json:"silence_rule,omitempty"`
+	Registry    *roll.RegistryDifferences `json:"registry_changes,omitempty" doc:"the differences between the roll and the registry; returned to callers who may read the registry, not in lists"`
+	Waiting     *doors.OfficeWork         `json:"waiting,omitempty" doc:"counts of the work that awaits staff, by kind; returned when a single motion is read, not in lists"`
+	OtherMatter bool                      `json:"other_matter,omitempty" doc:"true if the motion is a willingness poll that supersedes no earlier poll and counts for no project"`
+	Superseded  *votebody.SealedMotion    `json:"superseded_by,omitempty" doc:"the later willingness poll that counts instead of this one; not returned in lists"`
+	Result      *resultNoticeBody         `json:"result_notice,omitempty" doc:"the notice that announces the motion's result; not returned in lists"`
 
 	SealState
 	Uncounted *way.Uncounted `json:"uncounted,omitempty" doc:"a willingness poll's uncounted papers and answers, from the end of voting until the seal; not returned in lists"`

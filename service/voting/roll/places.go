@@ -70,9 +70,9 @@ func DescribeRenumbering() endings.Consequence {
 	return endings.Consequence{Tables: "roll_properties roll_voters", Apply: describe, Revert: describe}
 }
 
-// RegistryChanges lists homes that were retired (注销) before a voter roll was published, or that have changed in the
+// RegistryDifferences lists homes that were retired (注销) before a voter roll was published, or that have changed in the
 // registry since.
-type RegistryChanges struct {
+type RegistryDifferences struct {
 	Omitted    []string                `json:"retired_homes" doc:"the labels of the homes that were retired (注销) before publication and are named in the result"`
 	ToCorrect  []registry.OutdatedHome `json:"to_correct" doc:"until the seal: the homes that were retired, restored, moved out of the scope or changed in area since publication; only a roll correction brings these changes into the roll"`
 	Renumbered []registry.OutdatedHome `json:"renumbered" doc:"until the seal: the homes whose current label differs from the one on the roll, except those listed in to_correct"`
@@ -91,8 +91,8 @@ SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_i
 // have been retired (注销), renumbered or resized since publication. It does not report changed owners or new homes. It
 // also lists the retired homes that the vote's result names as left off the roll, and reports those of them that have
 // since been restored. Once the vote is final (封存) or cancelled, it fills in only Omitted.
-func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryChanges, error) {
-	db, c := s.DB.Read(ctx), &RegistryChanges{}
+func (s *Service) CompareWithRegistry(ctx context.Context, m *model.Motion) (*RegistryDifferences, error) {
+	db, c := s.DB.Read(ctx), &RegistryDifferences{}
 	if err := db.Raw(OmittedLabels, m.ID).Scan(&c.Omitted).Error; err != nil {
 		return nil, fmt.Errorf("list the retired homes of motion %s: %w", m.ID, err)
 	}
