@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
+	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/waiting"
 )
@@ -37,23 +38,16 @@ type meBody struct {
 // TieBody is a resident's binding to a home (绑定), as that resident sees it. It is exported because placedHome embeds
 // it, and huma leaves the fields of an unexported embedded type out of the OpenAPI description.
 type TieBody struct {
-	ID         string                `json:"id"`
-	PropertyID string                `json:"property_id"`
-	Label      string                `json:"label"`
-	EstateID   string                `json:"estate_id"`
-	Estate     string                `json:"estate"`
-	BuildingID string                `json:"building_id"`
-	Building   string                `json:"building"`
-	UnitID     string                `json:"unit_id" doc:"the id of the home's stairwell; empty if the home has none or is retired (注销)"`
-	Unit       string                `json:"unit"`
-	Community  string                `json:"community"`
-	Telephone  string                `json:"telephone" doc:"the community's telephone number or, if it has none, the street's; empty if neither has one"`
-	Relation   model.Relation        `json:"relation" enum:"owner,tenant,family"`
-	Status     model.BindingStatus   `json:"status" enum:"@binding_status"`
-	Reason     string                `json:"reason,omitempty" doc:"the reason for the rejection"`
-	CreatedAt  time.Time             `json:"created_at"`
-	DecidedAt  *time.Time            `json:"decided_at" nullable:"true"`
-	Pending    binding.PendingReason `json:"pending_because,omitempty" enum:"@pending_because" doc:"for a binding request that was just made: why it is pending, for example because nothing matched or staff must check it"`
+	ID         string `json:"id"`
+	PropertyID string `json:"property_id"`
+	Label      string `json:"label"`
+	registry.Place
+	Relation  model.Relation        `json:"relation" enum:"owner,tenant,family"`
+	Status    model.BindingStatus   `json:"status" enum:"@binding_status"`
+	Reason    string                `json:"reason,omitempty" doc:"the reason for the rejection"`
+	CreatedAt time.Time             `json:"created_at"`
+	DecidedAt *time.Time            `json:"decided_at" nullable:"true"`
+	Pending   binding.PendingReason `json:"pending_because,omitempty" enum:"@pending_because" doc:"for a binding request that was just made: why it is pending, for example because nothing matched or staff must check it"`
 
 	InReview      bool     `json:"in_review,omitempty" doc:"true if one clerk has checked the applicant and a second clerk has yet to confirm"`
 	NeedsName     bool     `json:"needs_name,omitempty" doc:"true if the binding request is pending and was made without a name; never for a seller"`
@@ -122,9 +116,8 @@ func newPersonBody(r model.Resident) personBody { return personBody{ID: r.ID, Ni
 
 func newBindingBody(b binding.View) TieBody {
 	return TieBody{
-		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, EstateID: b.EstateID, Estate: b.Estate,
-		BuildingID: b.BuildingID, Building: b.Building, UnitID: b.UnitID, Unit: b.Unit, Community: b.Community,
-		Telephone: b.Telephone, Pending: b.Pending, InReview: b.InReview, ToAnswer: b.ToAnswer,
+		ID: b.ID, PropertyID: b.PropertyID, Label: b.Label, Place: b.Place,
+		Pending: b.Pending, InReview: b.InReview, ToAnswer: b.ToAnswer,
 		Relation: b.Relation, Status: b.Status, Reason: b.Reason,
 		CreatedAt: b.CreatedAt, DecidedAt: b.DecidedAt,
 		NeedsName: b.Status == model.BindingPending && !b.HasName, ContactPhone: roster.MaskPhone(b.Callback),

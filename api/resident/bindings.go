@@ -81,27 +81,9 @@ func (h *handlers) addDetails(ctx context.Context, in *struct {
 	return h.answerWithBinding(ctx, bound)
 }
 
-func (h *handlers) requestBinding(ctx context.Context, in *struct {
-	Body struct {
-		PropertyID     string         `json:"property_id" minLength:"1" maxLength:"64"`
-		Name           string         `json:"name,omitempty" maxLength:"100" doc:"the applicant's name; not required if phone_code yields a number that the owners' list has for this home"`
-		IDLast6        string         `json:"id_last6,omitempty" maxLength:"12" doc:"the last six characters of the document number"`
-		PhoneCode      string         `json:"phone_code,omitempty" maxLength:"200" doc:"the code that WeChat's phone number button returns"`
-		Relation       model.Relation `json:"relation" enum:"owner,tenant,family"`
-		PrivacyVersion string         `json:"privacy_version" maxLength:"64"`
-
-		ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"a phone number for the office to call; it is not proof of identity"`
-		FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"the ids of all photos of the property certificate; if omitted, the earlier photos are kept"`
-		CameFor      string   `json:"came_for,omitempty" maxLength:"200" pattern:"^(motion|scene):[!-~]+$" doc:"the vote or scanned QR code that led the resident here, for the client to return to"`
-		ToAnswer     bool     `json:"to_answer,omitempty" doc:"if true, a request that stays pending serves only to answer polls and surveys, and creates no task for the office"`
-	}
-}) (*api.Body[TieBody], error) {
-	request := binding.BindRequest{
-		PropertyID: in.Body.PropertyID, Name: in.Body.Name, IDLast6: in.Body.IDLast6, PhoneCode: in.Body.PhoneCode,
-		Relation: in.Body.Relation, PrivacyVersion: in.Body.PrivacyVersion,
-		Details: binding.Details{ContactPhone: in.Body.ContactPhone, FileIDs: in.Body.FileIDs, CameFor: in.Body.CameFor,
-			ToAnswer: &in.Body.ToAnswer},
-	}
+func (h *handlers) requestBinding(ctx context.Context,
+	in *struct{ Body binding.BindRequest }) (*api.Body[TieBody], error) {
+	request := in.Body
 	if err := h.Practice.Admit(ctx, api.Caller(ctx), &request); err != nil {
 		return nil, err
 	}

@@ -3,6 +3,7 @@ package registry
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -22,11 +23,17 @@ type EstateName struct {
 
 // Estate is an estate (小区) as listed for staff, with its community's name and the totals of its homes.
 type Estate struct {
-	model.Estate
-	Community  string
-	Homes      int64
-	Incomplete int64
-	Area       quantity.Area // total floor area of the homes whose area is known
+	ID         string        `json:"id"`
+	Name       string        `json:"name"`
+	AreaCode   string        `json:"area"`
+	Community  string        `json:"community" doc:"the name of the estate's community; empty if unknown"`
+	BuiltYear  *int          `json:"built_year" nullable:"true"`
+	AcceptedOn quantity.Date `json:"accepted_on" doc:"the day of the final acceptance of the works (竣工验收); empty until then"`
+	Homes      int64         `json:"properties"`
+	Incomplete int64         `json:"incomplete"`
+	Area       quantity.Area `json:"area_m2" doc:"the total floor area of the homes whose area is known"`
+	CreatedAt  time.Time     `json:"created_at"`
+	RetiredAt  *time.Time    `json:"retired_at,omitempty"`
 }
 
 const (
@@ -48,9 +55,9 @@ func (s *Service) Estates(ctx context.Context, q string, p Page) ([]EstateName, 
 
 // EstateFilter filters the list of estates that staff see.
 type EstateFilter struct {
-	ID      string // only the estate with this id, whether retired or not
-	Name    string
-	Retired bool // list the retired estates instead of the active ones
+	Name    string `query:"q" maxLength:"60" doc:"a part of the estate's current or former name to search for"`
+	ID      string `query:"id" maxLength:"64" doc:"return only the estate with this id, whether or not it is retired"`
+	Retired bool   `query:"retired" doc:"list the retired estates instead of the active ones"`
 }
 
 // FindEstates returns a page of the estates in the caller's area that match the filter, and their total number.

@@ -12,14 +12,15 @@ import (
 
 // Change is one entry of a home's change history. Personal data is masked in Before and After, but not in Reason.
 type Change struct {
-	ID            string
-	Version       int
-	StaffID       string
-	ImportID      string // the import that made the change; empty for a manual edit
-	Reason        string
-	Fields        []string
-	Before, After State
-	At            time.Time
+	ID       string    `json:"id"`
+	Version  int       `json:"version"`
+	At       time.Time `json:"at"`
+	StaffID  string    `json:"-"`
+	ImportID string    `json:"import_id" doc:"the id of the import that made the change, or whose reversal made it; empty if a person made the change by hand"`
+	Reason   string    `json:"reason"`
+	Fields   []string  `json:"fields" enum:"@home_field"`
+	Before   State     `json:"before"`
+	After    State     `json:"after"`
 }
 
 // State is a snapshot of a home in its change history, with personal data masked.

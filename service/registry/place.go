@@ -16,10 +16,10 @@ type Place struct {
 	Estate     string `json:"estate"`
 	BuildingID string `json:"building_id"`
 	Building   string `json:"building"`
-	UnitID     string `json:"unit_id"`
+	UnitID     string `json:"unit_id" doc:"the id of the stairwell; empty if there is none, or if the home is retired (注销)"`
 	Unit       string `json:"unit"`
 	Community  string `json:"community"`
-	Telephone  string `json:"telephone"`
+	Telephone  string `json:"telephone" doc:"the community's telephone number or, if it has none, the street's; empty if neither has one"`
 }
 
 // Scopes returns the ids of the place's stairwell, building, estate, community and street, as far as they are known.

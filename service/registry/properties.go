@@ -23,16 +23,18 @@ type Property struct {
 
 // HomeFilter is the filter and page for a list of homes. Empty fields are ignored.
 type HomeFilter struct {
-	EstateID       string
-	Building, Unit string // labels, in any common spelling
-	Room           string
-	Door           string // a door number as the user typed it; the best matches come first
-	Incomplete     string // the code of a defect in the record, such as a missing area, or AnyIncomplete
-	Retired        bool   // list the retired homes instead of the active ones
-	Occupancy      model.Occupancy
-	NoAddress      bool // only let or empty homes where no living owner has a postal address
-	WrongNumber    bool // only homes where a living owner's phone number is flagged as wrong
-	Hinted         bool // only homes whose remark mentions a death or sale that is not recorded
+	EstateID    string          `query:"estate_id" maxLength:"64"`
+	Building    string          `query:"building" maxLength:"64"` // a label, in any common spelling
+	Unit        string          `query:"unit" maxLength:"64"`     // a label, in any common spelling
+	Room        string          `query:"room" maxLength:"64"`
+	Incomplete  string          `query:"incomplete" enum:"any,@incomplete"` // the code of a defect, or AnyIncomplete
+	Retired     bool            `query:"retired" doc:"if true, returns the retired homes instead of the active ones"`
+	Occupancy   model.Occupancy `query:"occupancy" enum:"@occupancy"`
+	NoAddress   bool            `query:"no_address" doc:"if true, returns only let and empty homes in which no living owner has a postal address"`
+	WrongNumber bool            `query:"wrong_number" doc:"if true, returns only homes in which an owner's phone number is marked as wrong"`
+	Hinted      bool            `query:"note_hints" doc:"if true, returns only homes whose remark mentions a death or sale that is not recorded"`
+
+	Door string // a door number as the user typed it; the best matches come first
 	Page
 
 	hintedIDs []string

@@ -74,14 +74,10 @@ func (h *handlers) onBinding(r api.Route) api.Route {
 
 func (h *handlers) listBindings(ctx context.Context, in *struct {
 	api.Page
-	Status     model.BindingStatus `query:"status" enum:"@binding_status"`
-	EstateID   string              `query:"estate_id" maxLength:"64"`
-	PropertyID string              `query:"property_id" maxLength:"64"`
-	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"unlisted: verified owners who are not on the owners' list; review: requests that await a second person; decided: requests that a person decided, latest first; to_answer: requests made only to answer, which status=pending lists only with property_id"`
+	binding.Filter
 }) (*api.Body[api.List[caseBody]], error) {
-	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), binding.Filter{
-		Status: in.Status, EstateID: in.EstateID, PropertyID: in.PropertyID, Queue: in.Queue, Page: toPage(in.Page),
-	})
+	in.Filter.Page = toPage(in.Page)
+	cases, total, err := h.Bindings.ListBindings(ctx, api.Caller(ctx), in.Filter)
 	return api.ConvertPage(cases, total, err, caseOf)
 }
 

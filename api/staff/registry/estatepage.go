@@ -13,12 +13,13 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
+	"gongdi/service/registry"
 	"gongdi/service/reporting"
 )
 
 // estatePage is the response for an estate's page: the estate with its votes, lifts, money, notices and cases.
 type estatePage struct {
-	Estate         estateBody                      `json:"estate"`
+	Estate         registry.Estate                 `json:"estate"`
 	Motions        []staffvoting.MotionBody        `json:"motions" doc:"the estate's motions: those under way first, then the newest; at most 200"`
 	Lifts          []reporting.EstateLift          `json:"lifts"`
 	Money          []reporting.EstateLedger        `json:"money"`
@@ -40,17 +41,16 @@ type estateNotice struct {
 	ResultOf    string             `json:"result_of,omitempty" doc:"the id of the vote whose result the notice announces"`
 }
 
-func (h *handlers) showEstatePage(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[estatePage], error) {
-	found, err := h.listEstates(ctx, &estatesQuery{ID: in.ID, Page: api.Page{Page: 1, PageSize: 1}})
+func (h *handlers) showEstatePage(ctx context.Context, in *IDPath) (*api.Body[estatePage], error) {
+	found, _, err := h.Registry.FindEstates(ctx, api.Caller(ctx), registry.EstateFilter{ID: in.ID},
+		registry.Page{Limit: 1})
 	if err != nil {
 		return nil, err
 	}
-	if len(found.Body.Items) == 0 {
+	if len(found) == 0 {
 		return nil, fault.ErrNotFound
 	}
-	estate := found.Body.Items[0]
+	estate := found[0]
 	at := &reporting.Estate{ID: estate.ID, AreaCode: estate.AreaCode}
 	affairs, err := h.Reporting.ReadAffairs(ctx, at)
 	if err != nil {

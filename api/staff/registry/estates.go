@@ -3,7 +3,6 @@ package registry
 import (
 	"context"
 	"net/http"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -12,18 +11,16 @@ import (
 	"gongdi/service/registry"
 )
 
-type estateBody struct {
-	ID         string        `json:"id"`
-	Name       string        `json:"name"`
-	AreaCode   string        `json:"area"`
-	Community  string        `json:"community" doc:"the name of the estate's community; empty if unknown"`
-	BuiltYear  *int          `json:"built_year" nullable:"true"`
-	AcceptedOn quantity.Date `json:"accepted_on" doc:"the day of the final acceptance of the works (竣工验收); empty until then"`
-	Properties int64         `json:"properties"`
-	Incomplete int64         `json:"incomplete"`
-	Area       quantity.Area `json:"area_m2" doc:"the total floor area of the homes whose area is known"`
-	CreatedAt  time.Time     `json:"created_at"`
-	RetiredAt  *time.Time    `json:"retired_at,omitempty"`
+// IDPath is the path parameter that identifies a home, an estate or another object.
+type IDPath struct {
+	ID string `path:"id"`
+}
+
+// filePath identifies a file that is attached to an object.
+type filePath struct {
+	IDPath
+	FileID string `path:"file_id"`
+	api.Sized
 }
 
 type estatePath struct {
@@ -96,23 +93,11 @@ type estateDatesBody struct {
 
 func toPage(p api.Page) registry.Page { return registry.Page{Offset: p.Offset(), Limit: p.PageSize} }
 
-type estatesQuery struct {
+func (h *handlers) listEstates(ctx context.Context, in *struct {
 	api.Page
-	Q       string `query:"q" maxLength:"60" doc:"a part of the estate's current or former name to search for"`
-	ID      string `query:"id" maxLength:"64" doc:"return only the estate with this id, whether or not it is retired"`
-	Retired bool   `query:"retired" doc:"list the retired estates instead of the active ones"`
-}
-
-func (h *handlers) listEstates(ctx context.Context, in *estatesQuery) (*api.Body[api.List[estateBody]], error) {
-	estates, total, err := h.Registry.FindEstates(ctx, api.Caller(ctx),
-		registry.EstateFilter{ID: in.ID, Name: in.Q, Retired: in.Retired}, toPage(in.Page))
-	return api.ConvertPage(estates, total, err, func(e registry.Estate) estateBody {
-		return estateBody{
-			ID: e.ID, Name: e.Name, AreaCode: e.AreaCode, Community: e.Community, BuiltYear: e.BuiltYear,
-			AcceptedOn: e.AcceptedOn,
-			Properties: e.Homes, Incomplete: e.Incomplete, Area: e.Area, CreatedAt: e.CreatedAt, RetiredAt: e.RetiredAt,
-		}
-	})
+	registry.EstateFilter
+}) (*api.Body[api.List[registry.Estate]], error) {
+	return api.AnswerPage(h.Registry.FindEstates(ctx, api.Caller(ctx), in.EstateFilter, toPage(in.Page)))
 }
 
 func (h *handlers) listBuildings(ctx context.Context, in *estatePath) (*api.Body[api.List[registry.Building]], error) {

@@ -79,7 +79,7 @@ type homeMotion struct {
 // recentOfHome is how many motions and cases the page of a home shows.
 const recentOfHome = 10
 
-func (h *handlers) showPage(ctx context.Context, in *HomePath) (*api.Body[homePage], error) {
+func (h *handlers) showPage(ctx context.Context, in *IDPath) (*api.Body[homePage], error) {
 	caller := api.Caller(ctx)
 	home, err := answerWithSheet(h.Registry.Home(ctx, caller, in.ID))
 	if err != nil {
@@ -149,10 +149,7 @@ const mostRevealed = 200
 func (h *handlers) revealHomeCases(ctx context.Context, in *staff.ReasonBody) (*api.Body[api.List[casebody.CaseBody]],
 	error) {
 	cases, total, err := h.Complaints.RevealHome(ctx, api.Caller(ctx), in.ID, in.Body.Reason, mostRevealed)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(cases, total, casebody.ListedCase(h.Complaints.Now()))), nil
+	return api.ConvertPage(cases, total, err, casebody.ListedCase(h.Complaints.Now()))
 }
 
 func boundOf(c binding.Review) boundBody {

@@ -11,7 +11,6 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/internal/slicex"
-	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/service/registry/importing"
 	"gongdi/service/registry/roster"
@@ -22,22 +21,9 @@ import (
 const largestList = 20 << 20
 
 type reportBody struct {
-	ID         string                    `json:"id" doc:"the id of the import or of the dry run; empty if nothing was stored"`
-	Rows       int                       `json:"rows"`
-	Valid      int                       `json:"valid"`
-	Incomplete int                       `json:"incomplete"`
-	Errors     []workbook.Finding        `json:"errors"`
-	Warnings   []workbook.Finding        `json:"warnings"`
-	Estates    []importing.EstateFigures `json:"estates"`
-	Sheets     []roster.SheetEstate      `json:"sheets,omitempty"`
-	Changes    importing.Changes         `json:"changes"`
-	Duplicates []importing.Duplicate     `json:"duplicates,omitempty" doc:"the places in the list that seem to duplicate stored ones; each also appears in warnings"`
-	NonOwners  []importing.NonOwner      `json:"non_owners,omitempty" doc:"the stored owners whom the list calls tenants or relatives, or whose stored name is not a name; each also appears in warnings"`
-	Applied    bool                      `json:"applied"`
-	RevertedAt *time.Time                `json:"reverted_at,omitempty"`
-	ExpiresAt  *time.Time                `json:"expires_at,omitempty" doc:"the time until which a dry run can be applied by its id"`
-	Votes      []stayingVote             `json:"votes_unchanged,omitempty" doc:"after an import that changed owners: the votes under way in which those who owned the homes when the roll was published keep the vote"`
-	Verified   int                       `json:"requests_verified,omitempty" doc:"the number of pending binding requests that the list's phone numbers verified; omitted in a dry run"`
+	importing.Summary
+	RevertedAt *time.Time    `json:"reverted_at,omitempty"`
+	Votes      []stayingVote `json:"votes_unchanged,omitempty" doc:"after an import that changed owners: the votes under way in which those who owned the homes when the roll was published keep the vote"`
 }
 
 // importBody is one entry in the history of owners' list imports.
@@ -198,12 +184,7 @@ func (h *handlers) applyRoster(ctx context.Context, in *struct {
 	return api.Answer(body), err
 }
 
-func (h *handlers) revertRoster(ctx context.Context, in *struct {
-	ID   string `path:"id"`
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
-	}
-}) (*api.Body[reportBody], error) {
+func (h *handlers) revertRoster(ctx context.Context, in *staff.ReasonBody) (*api.Body[reportBody], error) {
 	i, err := h.Imports.RevertImport(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 	if err != nil {
 		return nil, err
@@ -241,9 +222,7 @@ func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*ap
 	})
 }
 
-func (h *handlers) showImport(ctx context.Context, imported importing.Import, _ *struct {
-	ID string `path:"id"`
-}) (*api.Body[reportBody], error) {
+func (h *handlers) showImport(ctx context.Context, imported importing.Import, _ *IDPath) (*api.Body[reportBody], error) {
 	return api.Answer(importOf(imported)), nil
 }
 
@@ -253,10 +232,4 @@ func importOf(i importing.Import) reportBody {
 	return body
 }
 
-func reportOf(r importing.Report) reportBody {
-	return reportBody{
-		ID: r.ID, Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete, Errors: r.Errors, Warnings: r.Warnings,
-		Estates: r.Estates, Changes: r.Changes, Applied: r.Applied, ExpiresAt: r.ExpiresAt, Duplicates: r.Duplicates,
-		Sheets: r.Sheets, NonOwners: r.NonOwners, Verified: r.Verified,
-	}
-}
+func reportOf(r importing.Report) reportBody { return reportBody{Summary: r.Summary} }

@@ -66,11 +66,6 @@ type stayingVote struct {
 	Title string `json:"title"`
 }
 
-// HomePath is the path parameter that identifies a home.
-type HomePath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) registerProperties(a *api.API) {
 	const tag = "房屋档案"
 	api.Handle(a, staff.GetRoute("/properties", tag, "list the homes of the caller's area, or only the incomplete ones",
@@ -105,22 +100,12 @@ func (h *handlers) onHome(r api.Route) api.Route {
 func (h *handlers) listHomes(ctx context.Context, in *struct {
 	api.Page
 	staff.DoorQuery
-	EstateID    string          `query:"estate_id" maxLength:"64"`
-	Building    string          `query:"building" maxLength:"64"`
-	Unit        string          `query:"unit" maxLength:"64"`
-	Room        string          `query:"room" maxLength:"64"`
-	Incomplete  string          `query:"incomplete" enum:"any,@incomplete"`
-	Retired     bool            `query:"retired" doc:"if true, returns the retired homes instead of the active ones"`
-	Occupancy   model.Occupancy `query:"occupancy" enum:"@occupancy"`
-	NoAddress   bool            `query:"no_address" doc:"if true, returns only let and empty homes in which no living owner has a postal address"`
-	WrongNumber bool            `query:"wrong_number" doc:"if true, returns only homes in which an owner's phone number is marked as wrong"`
-	Hinted      bool            `query:"note_hints" doc:"if true, returns only homes whose remark mentions a death or sale that is not recorded"`
+	registry.HomeFilter
 }) (*api.Body[api.List[HomeBody]], error) {
-	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), registry.HomeFilter{
-		EstateID: in.EstateID, Building: in.Building, Unit: in.Unit, Room: in.Room, Incomplete: in.Incomplete,
-		Retired: in.Retired, Occupancy: in.Occupancy, NoAddress: in.NoAddress, WrongNumber: in.WrongNumber,
-		Door: in.Door(), Hinted: in.Hinted, Page: toPage(in.Page),
-	})
+	filter := in.HomeFilter
+	filter.Door = in.DoorQuery.Door()
+	filter.Page = toPage(in.Page)
+	homes, total, err := h.Registry.Listing(ctx, api.Caller(ctx), filter)
 	if err != nil {
 		return nil, err
 	}
@@ -140,7 +125,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) showHome(ctx context.Context, in *HomePath) (*api.Body[sheetBody], error) {
+func (h *handlers) showHome(ctx context.Context, in *IDPath) (*api.Body[sheetBody], error) {
 	return answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), in.ID))
 }
 
@@ -181,29 +166,17 @@ func (h *handlers) correctHome(ctx context.Context, in *struct {
 }
 
 type changeBody struct {
-	ID       string         `json:"id"`
-	Version  int            `json:"version"`
-	At       time.Time      `json:"at"`
-	Staff    api.StaffName  `json:"staff"`
-	ImportID string         `json:"import_id" doc:"the id of the import that made the change, or whose reversal made it; empty if a person made the change by hand"`
-	Reason   string         `json:"reason"`
-	Fields   []string       `json:"fields" enum:"@home_field"`
-	Before   registry.State `json:"before"`
-	After    registry.State `json:"after"`
+	registry.Change
+	Staff api.StaffName `json:"staff"`
 }
 
 func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
-	HomePath
+	IDPath
 	api.Page
 }) (*api.Body[api.List[changeBody]], error) {
 	changes, total, err := h.Registry.HistoryOf(ctx, in.ID, toPage(in.Page))
 	return api.ConvertPage(changes, total, err, func(c registry.Change) changeBody {
-		return changeBody{
-			ID: c.ID, Version: c.Version, At: c.At, Staff: api.StaffName{ID: c.StaffID},
-			ImportID: c.ImportID,
-			Reason:   c.Reason,
-			Fields:   c.Fields, Before: c.Before, After: c.After,
-		}
+		return changeBody{Change: c, Staff: api.StaffName{ID: c.StaffID}}
 	})
 }
 

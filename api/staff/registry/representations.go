@@ -7,7 +7,6 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/registry/representation"
 	"gongdi/service/voting/authority"
 )
@@ -48,90 +47,40 @@ func (h *handlers) onRepresentation(r api.Route) api.Route {
 	return r
 }
 
-type representationBody struct {
-	ID          string                     `json:"id"`
-	PropertyID  string                     `json:"property_id"`
-	Label       string                     `json:"label"`
-	OwnerID     string                     `json:"owner_id,omitempty"`
-	OwnerMasked string                     `json:"owner_masked,omitempty"`
-	DiedOn      quantity.Date              `json:"died_on,omitempty" format:"date"`
-	Basis       model.Basis                `json:"basis" enum:"@basis"`
-	Name        string                     `json:"name"`
-	PhoneMasked string                     `json:"phone_masked"`
-	Words       string                     `json:"words"`
-	Status      model.RepresentationStatus `json:"status" enum:"@representation_status"`
-	OnPhone     bool                       `json:"on_phone" doc:"true if the representative votes on a phone; false if on paper only"`
-	Until       *time.Time                 `json:"until,omitempty"`
-	Files       []string                   `json:"file_ids"`
-	Reason      string                     `json:"reason,omitempty"`
-}
+type representativeAnswer = api.Body[representation.Representative]
 
-func representationOf(r representation.Representative) representationBody {
-	return representationBody{
-		ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, OwnerID: r.OwnerID, Basis: r.Basis, Name: r.FullName,
-		PhoneMasked: r.PhoneMasked, Words: r.Explained, Status: r.Status, OnPhone: r.ResidentID != "",
-		Until: r.UntilAt, Files: r.Papers, Reason: r.Reason, OwnerMasked: r.OwnerMasked, DiedOn: r.DiedOn,
-	}
-}
-
-func answerWithRepresentation(r representation.Representative, err error) (*api.Body[representationBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(representationOf(r)), nil
-}
-
-func (h *handlers) enterRepresentation(ctx context.Context, in *struct {
-	Body struct {
-		PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
-		OwnerID    string        `json:"owner_id,omitempty" maxLength:"64" doc:"the id of the owner who is represented; if omitted, all owners of the home are represented"`
-		Basis      model.Basis   `json:"basis" enum:"@basis"`
-		Name       string        `json:"name" minLength:"1" maxLength:"100"`
-		Phone      string        `json:"phone,omitempty" maxLength:"20" doc:"the representative's phone number, if the representative votes on a phone"`
-		Words      string        `json:"words" minLength:"1" maxLength:"500" doc:"a description of the basis of the representation, and of the papers that prove it"`
-		Until      *time.Time    `json:"until,omitempty"`
-		DiedOn     quantity.Date `json:"died_on,omitempty" format:"date" doc:"for an heir: the owner's date of death; if omitted, normally the day of approval. Approval records the death of the owner in owner_id, or of the only owner, unless it is already recorded"`
-		Files      []string      `json:"file_ids" minItems:"1" maxItems:"9"`
-	}
-}) (*api.Body[representationBody], error) {
-	b := in.Body
-	return answerWithRepresentation(h.Representations.Represent(ctx, api.Caller(ctx), representation.NewRepresentation{
-		PropertyID: b.PropertyID, OwnerID: b.OwnerID, Basis: b.Basis, Name: b.Name, Phone: b.Phone,
-		Words: b.Words, Until: b.Until, Papers: b.Files, DiedOn: b.DiedOn,
-	}))
+func (h *handlers) enterRepresentation(ctx context.Context,
+	in *struct {
+		Body representation.NewRepresentation
+	}) (*representativeAnswer, error) {
+	r, err := h.Representations.Represent(ctx, api.Caller(ctx), in.Body)
+	return api.Answer(r), err
 }
 
 func (h *handlers) listRepresentations(ctx context.Context, in *struct {
 	api.Page
 	Status model.RepresentationStatus `query:"status" enum:"@representation_status"`
-}) (*api.Body[api.List[representationBody]], error) {
-	rows, total, err := h.Representations.RepresentationsOf(ctx, api.Caller(ctx), representation.Filter{
-		Status: in.Status, Offset: in.Offset(), Limit: in.PageSize,
-	})
-	return api.ConvertPage(rows, total, err, representationOf)
+}) (*api.Body[api.List[representation.Representative]], error) {
+	filter := representation.Filter{Status: in.Status, Offset: in.Offset(), Limit: in.PageSize}
+	return api.AnswerPage(h.Representations.RepresentationsOf(ctx, api.Caller(ctx), filter))
 }
 
-func (h *handlers) approveRepresentation(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[representationBody], error) {
-	return answerWithRepresentation(h.Representations.DecideRepresentation(ctx, api.Caller(ctx), in.ID, true, ""))
+func (h *handlers) approveRepresentation(ctx context.Context, in *IDPath) (*representativeAnswer, error) {
+	r, err := h.Representations.DecideRepresentation(ctx, api.Caller(ctx), in.ID, true, "")
+	return api.Answer(r), err
 }
 
-func (h *handlers) rejectRepresentation(ctx context.Context, in *staff.ReasonBody) (*api.Body[representationBody],
-	error) {
-	return answerWithRepresentation(h.Representations.DecideRepresentation(ctx, api.Caller(ctx), in.ID, false,
-		in.Body.Reason))
+func (h *handlers) rejectRepresentation(ctx context.Context, in *staff.ReasonBody) (*representativeAnswer, error) {
+	r, err := h.Representations.DecideRepresentation(ctx, api.Caller(ctx), in.ID, false, in.Body.Reason)
+	return api.Answer(r), err
 }
 
-func (h *handlers) endRepresentation(ctx context.Context, in *staff.ReasonBody) (*api.Body[representationBody], error) {
-	return answerWithRepresentation(h.Representations.EndRepresentation(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
+func (h *handlers) endRepresentation(ctx context.Context, in *staff.ReasonBody) (*representativeAnswer, error) {
+	r, err := h.Representations.EndRepresentation(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
+	return api.Answer(r), err
 }
 
-func (h *handlers) representationPaper(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) representationPaper(ctx context.Context, in *filePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, representation.Papers(in.ID), in.FileID)
 }
 
@@ -166,8 +115,6 @@ func (h *handlers) listBarred(ctx context.Context, _ *struct{}) (*api.Body[api.L
 	return api.ConvertAll(rows, err, newBarredBody)
 }
 
-func (h *handlers) unbarAgent(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (h *handlers) unbarAgent(ctx context.Context, in *IDPath) (*api.Nothing, error) {
 	return nil, h.Voting.Authority.UnbarAgent(ctx, api.Caller(ctx), in.ID)
 }

@@ -18,16 +18,12 @@ func (h *handlers) registerRollAnswers(a *api.API) {
 		h.storeRollAnswers)
 }
 
-type rollAnswersPath struct {
-	ID string `path:"id"`
-}
-
 type rollAnswersRequest struct {
 	Answers []rollquestion.RollAnswer `json:"answers" minItems:"1" maxItems:"5000"`
 }
 
 func (h *handlers) showRollAnswers(ctx context.Context,
-	in *rollAnswersPath) (*api.Body[rollquestion.RollQuestions], error) {
+	in *IDPath) (*api.Body[rollquestion.RollQuestions], error) {
 	overview, err := h.Questions.ReadQuestions(ctx, in.ID)
 	return api.Answer(overview), err
 }
@@ -39,5 +35,5 @@ func (h *handlers) storeRollAnswers(ctx context.Context, in *struct {
 	if err := h.Questions.StoreAnswers(ctx, api.Caller(ctx), in.ID, in.Body.Answers); err != nil {
 		return nil, err
 	}
-	return h.showRollAnswers(ctx, &rollAnswersPath{ID: in.ID})
+	return h.showRollAnswers(ctx, &IDPath{ID: in.ID})
 }

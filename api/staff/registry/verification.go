@@ -23,9 +23,7 @@ type verifiedBinding struct {
 	Consequences []string `json:"consequences,omitempty"`
 }
 
-func (h *handlers) openBinding(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[binding.RequestDetails], error) {
+func (h *handlers) openBinding(ctx context.Context, in *IDPath) (*api.Body[binding.RequestDetails], error) {
 	file, err := h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
@@ -33,11 +31,7 @@ func (h *handlers) openBinding(ctx context.Context, in *struct {
 	return api.Answer(*file), nil
 }
 
-func (h *handlers) showTitlePhoto(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) showTitlePhoto(ctx context.Context, in *filePath) (*api.File, error) {
 	photo, err := in.Show(ctx, h.Files, binding.TitlePhotos(in.ID), in.FileID)
 	if err != nil {
 		return nil, err

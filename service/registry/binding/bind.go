@@ -22,12 +22,12 @@ import (
 // BindRequest is a resident's request to link their account to a home (绑定). The relation "owner" is reserved for the
 // owner in person or, if an organisation owns the home, its representative.
 type BindRequest struct {
-	PropertyID     string
-	Name           string // may be empty if PhoneCode is set: a phone number listed for the home is enough
-	IDLast6        string // last six characters of the ID number; may be empty
-	PhoneCode      string // the code from WeChat's phone number button; may be empty
-	Relation       model.Relation
-	PrivacyVersion string
+	PropertyID     string         `json:"property_id" minLength:"1" maxLength:"64"`
+	Name           string         `json:"name,omitempty" maxLength:"100" doc:"the applicant's name; not required if phone_code yields a number that the owners' list has for this home"`
+	IDLast6        string         `json:"id_last6,omitempty" maxLength:"12" doc:"the last six characters of the document number"`
+	PhoneCode      string         `json:"phone_code,omitempty" maxLength:"200" doc:"the code that WeChat's phone number button returns"`
+	Relation       model.Relation `json:"relation" enum:"owner,tenant,family"`
+	PrivacyVersion string         `json:"privacy_version" maxLength:"64"`
 	Details
 }
 

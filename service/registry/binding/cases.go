@@ -74,10 +74,10 @@ func AwaitsSecond(alias string) string { return endings.IsProposed(KindMending, 
 
 // Filter is the filter and page for the staff's list of bindings. Empty fields are ignored.
 type Filter struct {
-	Status     model.BindingStatus
-	EstateID   string
-	PropertyID string
-	Queue      string // "unlisted", "review", "to_answer", or "decided" (bindings that a person decided, the latest first)
+	Status     model.BindingStatus `query:"status" enum:"@binding_status"`
+	EstateID   string              `query:"estate_id" maxLength:"64"`
+	PropertyID string              `query:"property_id" maxLength:"64"`
+	Queue      string              `query:"queue" enum:"unlisted,review,decided,to_answer" doc:"unlisted: verified owners who are not on the owners' list; review: requests that await a second person; decided: requests that a person decided, latest first; to_answer: requests made only to answer, which status=pending lists only with property_id"`
 	registry.Page
 }
 

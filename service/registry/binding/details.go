@@ -17,12 +17,13 @@ import (
 
 // Details holds extra information that an applicant gives when a clerk must decide their request to link an account to
 // a home (绑定申请). It is never compared with the owners' list. While a request is pending, an omitted contact number,
-// photo list or CameFor keeps its earlier value.
+// photo list or CameFor keeps its earlier value; an empty, non-nil list removes the photos. A new request does not
+// inherit ToAnswer.
 type Details struct {
-	ContactPhone string
-	FileIDs      []string // all photos of the property certificate; an empty, non-nil list removes them
-	CameFor      string   // where the mini-program takes the applicant once she is verified
-	ToAnswer     *bool    // the applicant only wants to answer a poll or survey; a new request does not inherit this flag
+	ContactPhone string   `json:"contact_phone,omitempty" maxLength:"40" doc:"a phone number for the office to call; it is not proof of identity"`
+	FileIDs      []string `json:"file_ids,omitempty" maxItems:"6" doc:"the ids of all photos of the property certificate; if omitted, the earlier photos are kept"`
+	CameFor      string   `json:"came_for,omitempty" maxLength:"200" pattern:"^(motion|scene):[!-~]+$" doc:"the vote or scanned QR code that led the resident here, for the client to return to"`
+	ToAnswer     *bool    `json:"to_answer,omitempty" doc:"if true, a request that stays pending serves only to answer polls and surveys, and creates no task for the office"`
 }
 
 func (d *Details) normalizePhone() error {

@@ -23,11 +23,21 @@ var (
 // ErrorsWithReport lists the import errors that are returned together with the import's report.
 var ErrorsWithReport = []*fault.Error{roster.ErrEstateUnknown, ErrRosterReplaces, ErrRosterHasErrors, ErrAreaUnchosen}
 
-// Report describes the contents of an owners' list and the changes made by its import (导入报告). Valid counts the valid
-// rows, and Incomplete the faulty rows that can still be stored. Personal data in the report is masked, but a
-// remark may still show names.
+// Report is the report of an import (导入报告) as it is stored: what staff see, and what reverting the import needs.
 type Report struct {
-	ID         string               `json:"id"` // id of the import or saved dry run; empty if nothing was stored
+	Summary
+	// Dated lists the IDs of the existing estates whose year of completion this import filled in.
+	Dated []string `json:"dated,omitempty"`
+	// DatedYears holds the years of completion that the import filled in for the estates in Dated. It is empty in reports
+	// stored by earlier releases.
+	DatedYears []int `json:"dated_years,omitempty"`
+}
+
+// Summary describes the contents of an owners' list and the changes made by its import. Valid counts the valid rows,
+// and Incomplete the faulty rows that can still be stored. Personal data in it is masked, but a remark may still show
+// names.
+type Summary struct {
+	ID         string               `json:"id" doc:"the id of the import or of the dry run; empty if nothing was stored"`
 	Rows       int                  `json:"rows"`
 	Valid      int                  `json:"valid"`
 	Incomplete int                  `json:"incomplete"`
@@ -36,19 +46,11 @@ type Report struct {
 	Estates    []EstateFigures      `json:"estates"`
 	Sheets     []roster.SheetEstate `json:"sheets,omitempty"`
 	Changes    Changes              `json:"changes"`
-	Duplicates []Duplicate          `json:"duplicates,omitempty"`
-	NonOwners  []NonOwner           `json:"non_owners,omitempty"`
+	Duplicates []Duplicate          `json:"duplicates,omitempty" doc:"the places in the list that seem to duplicate stored ones; each also appears in warnings"`
+	NonOwners  []NonOwner           `json:"non_owners,omitempty" doc:"the stored owners whom the list calls tenants or relatives, or whose stored name is not a name; each also appears in warnings"`
 	Applied    bool                 `json:"applied"`
-	ExpiresAt  *time.Time           `json:"expires_at,omitempty"` // for a dry run: the time until which it can be applied
-	// Dated lists the IDs of the existing estates whose year of completion this import filled in.
-	Dated []string `json:"dated,omitempty"`
-	// DatedYears holds the years of completion that the import filled in for the estates in Dated. It is empty in reports
-	// stored by earlier releases.
-	DatedYears []int `json:"dated_years,omitempty"`
-
-	// Verified is the number of pending requests to link an account to a home (绑定) that were verified by the imported
-	// phone numbers.
-	Verified int `json:"requests_verified,omitempty"`
+	ExpiresAt  *time.Time           `json:"expires_at,omitempty" doc:"the time until which a dry run can be applied by its id"`
+	Verified   int                  `json:"requests_verified,omitempty" doc:"the number of pending binding requests that the list's phone numbers verified; omitted in a dry run"`
 }
 
 // EstateFigures holds the statistics of one estate's non-retired homes after an import, or as a dry run predicts them.
@@ -100,10 +102,10 @@ func (c *Changes) addChanges(more Changes) {
 }
 
 func reportOf(r roster.Report) Report {
-	return Report{
+	return Report{Summary: Summary{
 		Rows: r.Rows, Valid: r.Valid, Incomplete: r.Incomplete,
 		Errors: newFindings(r.Errors), Warnings: newFindings(r.Warnings), Estates: []EstateFigures{}, Sheets: r.Sheets,
-	}
+	}}
 }
 
 func newFindings(found []roster.Finding) []workbook.Finding {

@@ -42,24 +42,34 @@ const (
 
 // NewRepresentation is the input for recording a representation (代表资格): a person's right to act for an owner.
 type NewRepresentation struct {
-	PropertyID, OwnerID string
-	Basis               model.Basis
-	Name, Phone         string // Phone is needed only if the representative votes by mobile phone
-	Words               string
-	Until               *time.Time
-	DiedOn              quantity.Date // the owner's date of death, for an heir; may be empty
-	Papers              []string
+	PropertyID string        `json:"property_id" minLength:"1" maxLength:"64"`
+	OwnerID    string        `json:"owner_id,omitempty" maxLength:"64" doc:"the id of the owner who is represented; if omitted, all owners of the home are represented"`
+	Basis      model.Basis   `json:"basis" enum:"@basis"`
+	Name       string        `json:"name" minLength:"1" maxLength:"100"`
+	Phone      string        `json:"phone,omitempty" maxLength:"20" doc:"the representative's phone number, if the representative votes on a phone"`
+	Words      string        `json:"words" minLength:"1" maxLength:"500" doc:"a description of the basis of the representation, and of the papers that prove it"`
+	Until      *time.Time    `json:"until,omitempty"`
+	DiedOn     quantity.Date `json:"died_on,omitempty" format:"date" doc:"for an heir: the owner's date of death; if omitted, normally the day of approval. Approval records the death of the owner in owner_id, or of the only owner, unless it is already recorded"`
+	Papers     []string      `json:"file_ids" minItems:"1" maxItems:"9"`
 }
 
 // Representative is a representation (代表资格) as displayed to staff.
 type Representative struct {
-	model.Representation
-	Label       string
-	OwnerMasked string // the represented owner's masked name; empty if all owners are represented
-	FullName    string
-	PhoneMasked string
-	Explained   string
-	Papers      []string `gorm:"-"`
+	ID          string                     `json:"id"`
+	PropertyID  string                     `json:"property_id"`
+	Label       string                     `json:"label"`
+	OwnerID     string                     `json:"owner_id,omitempty"`
+	OwnerMasked string                     `json:"owner_masked,omitempty"`
+	DiedOn      quantity.Date              `json:"died_on,omitempty" format:"date"`
+	Basis       model.Basis                `json:"basis" enum:"@basis"`
+	Name        string                     `json:"name"`
+	PhoneMasked string                     `json:"phone_masked"`
+	Words       string                     `json:"words"`
+	Status      model.RepresentationStatus `json:"status" enum:"@representation_status"`
+	OnPhone     bool                       `json:"on_phone" doc:"true if the representative votes on a phone; false if on paper only"`
+	Until       *time.Time                 `json:"until,omitempty"`
+	Files       []string                   `json:"file_ids"`
+	Reason      string                     `json:"reason,omitempty"`
 }
 
 // Represent records a pending representation (代表资格), by which somebody votes in an owner's place, with its supporting
@@ -123,8 +133,7 @@ func (s *Service) insertRepresentation(ctx context.Context, tx *gorm.DB, caller 
 		Status: model.RepresentationPending, EnteredBy: caller.ID, EnteredAt: s.Now(), DiedOn: n.DiedOn,
 	}
 	if n.Until != nil {
-		until := n.Until.UTC().Truncate(time.Millisecond)
-		r.UntilAt = &until
+		r.UntilAt = new(store.Millisecond(*n.Until))
 	}
 	if err := tx.Create(&r).Error; err != nil {
 		return "", fmt.Errorf("keep a representation: %w", err)
@@ -316,23 +325,26 @@ func (s *Service) RepresentationsOf(ctx context.Context, caller model.Caller,
 }
 
 func (s *Service) readRepresentative(db *gorm.DB, id string) (Representative, error) {
-	var out Representative
+	var r struct {
+		model.Representation
+		Label       string
+		OwnerMasked string // the represented owner's masked name; empty if all owners are represented
+	}
 	if err := db.Raw(`SELECT r.*, p.label, COALESCE(o.name_masked, '') AS owner_masked FROM representations r
 JOIN properties p ON p.id = r.property_id LEFT JOIN owners o ON o.id = r.owner_id WHERE r.id = ?`,
-		id).Take(&out).Error; err != nil {
+		id).Take(&r).Error; err != nil {
 		return Representative{}, fmt.Errorf("read representation %s: %w", id, err)
 	}
-	out.Papers = []string{}
-	name, errName := s.Vault.Decrypt(NameField, out.Name)
-	phone, errPhone := s.Vault.Decrypt(representativePhone, out.Phone)
-	words, errWords := s.Vault.Decrypt(representationWords, out.Words)
+	name, errName := s.Vault.Decrypt(NameField, r.Name)
+	phone, errPhone := s.Vault.Decrypt(representativePhone, r.Phone)
+	words, errWords := s.Vault.Decrypt(representationWords, r.Words)
 	if err := errors.Join(errName, errPhone, errWords); err != nil {
-		return out, fmt.Errorf("read representation %s: %w", id, err)
+		return Representative{}, fmt.Errorf("read representation %s: %w", id, err)
 	}
-	out.FullName, out.PhoneMasked, out.Explained = name, rule.MaskPhone(phone), words
-	papers, err := files.List(db, Papers(id))
-	for _, f := range papers {
-		out.Papers = append(out.Papers, f.ID)
-	}
-	return out, err
+	papers, err := files.ListIDs(db, Papers(id))
+	return Representative{
+		ID: r.ID, PropertyID: r.PropertyID, Label: r.Label, OwnerID: r.OwnerID, Basis: r.Basis, Name: name,
+		PhoneMasked: rule.MaskPhone(phone), Words: words, Status: r.Status, OnPhone: r.ResidentID != "",
+		Until: r.UntilAt, Files: papers, Reason: r.Reason, OwnerMasked: r.OwnerMasked, DiedOn: r.DiedOn,
+	}, err
 }
