@@ -37,12 +37,7 @@ var builtinFormats = map[int]string{
 // formatOf returns the number format for a format id. If the file defines its own format code, code takes precedence
 // over the built-in one.
 func formatOf(id int, code string) numberFormat {
-	if code == "" {
-		code = builtinFormats[id]
-	}
-	if code == "" {
-		code = generalFormat
-	}
+	code = cmp.Or(code, builtinFormats[id], generalFormat)
 	f := numberFormat{code: code, date: datePattern(code) != ""}
 	if section := plainSection(code); strings.Trim(section, "0") == "" {
 		f.zeros = len(section)

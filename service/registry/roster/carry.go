@@ -37,9 +37,7 @@ type carriedPlace struct {
 // enterSection applies the community, estate, building and stairwell that a section heading names to the rows that
 // follow.
 func (c *carriedPlace) enterSection(p place) {
-	if p.community != "" && p.community != c.community {
-		c.community = p.community
-	}
+	c.community = cmp.Or(p.community, c.community)
 	if p.estate != "" && p.estate != cmp.Or(c.estate, c.sheetEstate) {
 		c.estate, c.home = p.estate, rule.Home{}
 	}
@@ -85,9 +83,7 @@ func (c *carriedPlace) carryPlace(r *record) {
 		}
 		c.estate = r.text[estate]
 	}
-	if r.text[community] == "" {
-		r.text[community] = c.community
-	}
+	r.text[community] = cmp.Or(r.text[community], c.community)
 	c.community = r.text[community]
 }
 

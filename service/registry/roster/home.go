@@ -243,14 +243,11 @@ func (h *listedHome) namesCoOwner(second *listedHome) bool {
 	if !isShared(second.text[share]) && !isShared(h.text[share]) || len(second.owners) == 0 {
 		return false
 	}
-	for _, one := range h.owners {
-		for _, other := range second.owners {
-			if one.names == other.names && one.documents == other.documents {
-				return false
-			}
-		}
-	}
-	return true
+	return !slices.ContainsFunc(h.owners, func(one ownerCells) bool {
+		return slices.ContainsFunc(second.owners, func(other ownerCells) bool {
+			return one.names == other.names && one.documents == other.documents
+		})
+	})
 }
 
 func isShared(text string) bool {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
 )
@@ -210,14 +211,10 @@ func maskCell(f field, h *listedHome) string {
 				shown = append(shown, rule.MaskName(rule.NameKind(name), name))
 			}
 		case document:
-			for _, number := range rule.Documents(o.documents) {
-				shown = append(shown, rule.MaskDocument(number))
-			}
+			shown = append(shown, slicex.Map(rule.Documents(o.documents), rule.MaskDocument)...)
 		case phone:
 			phones, _ := rule.Phones(o.phones)
-			for _, number := range phones {
-				shown = append(shown, rule.MaskPhone(number))
-			}
+			shown = append(shown, slicex.Map(phones, rule.MaskPhone)...)
 		default:
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
 )
@@ -114,23 +115,16 @@ func statedPlace(g *grid, row int, filled []int) (place, bool) {
 
 // rowText returns the texts of the given cells of a row, joined by spaces.
 func rowText(g *grid, row int, filled []int) string {
-	var b strings.Builder
-	for _, c := range filled {
-		b.WriteString(cellText(g.ownCell(row, c)))
-		b.WriteByte(' ')
-	}
-	return strings.TrimSpace(b.String())
+	texts := slicex.Map(filled, func(c int) string { return cellText(g.ownCell(row, c)) })
+	return strings.TrimSpace(strings.Join(texts, " "))
 }
 
 // looksLikeHome reports whether a row of an owners' list describes a home, given the columns that are filled in it. A
 // row in which only cells such as 序号, 小区 and 楼栋 are filled does not: it is an unused row of the template.
 func (t *tableReader) looksLikeHome(filled []int) bool {
-	for _, c := range filled {
-		if t.isHomeColumn(c) || t.isOwnerColumn(c) || c == t.at[certificate] || c == t.at[area] || c == t.at[ownerNumber] {
-			return true
-		}
-	}
-	return false
+	return slices.ContainsFunc(filled, func(c int) bool {
+		return t.isHomeColumn(c) || t.isOwnerColumn(c) || c == t.at[certificate] || c == t.at[area] || c == t.at[ownerNumber]
+	})
 }
 
 // hasArea reports whether a row has a number in the column of areas.

@@ -98,8 +98,7 @@ func placeOf(said string, stored []string) (place, bool) {
 		p.home = home
 		return p, true
 	}
-	p, ok := estateIn(said, stored)
-	return p, ok
+	return estateIn(said, stored)
 }
 
 // beforeSection extracts the estate from a heading that names an estate and then a building, such as 金园小区 from 金园小区1栋.

@@ -183,17 +183,12 @@ func (r *record) plainText(c workbook.Cell, f field) string {
 }
 
 func (t *tableReader) joinCells(r *record, columns []int, f field) string {
-	var b strings.Builder
+	joined := ""
 	for _, i := range columns {
 		c, _, _ := t.cellAt(r.row, i)
-		if said := r.plainText(c, f); said != "" {
-			if b.Len() > 0 {
-				b.WriteString("、")
-			}
-			b.WriteString(said)
-		}
+		joined = joinWords(joined, r.plainText(c, f))
 	}
-	return b.String()
+	return joined
 }
 
 // cellAt returns a cell's effective content: its own, that of a merged range from above, or that of the cell above if

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
 )
@@ -36,9 +37,7 @@ func (t *tableReader) readShares(row int) (shares []*big.Rat) {
 		case c.Kind == workbook.Date: // the spreadsheet program turned 1/2 into a date
 			shares = append(shares, nil)
 		case len(written) > 0:
-			for _, one := range written {
-				shares = append(shares, parseShare(one))
-			}
+			shares = append(shares, slicex.Map(written, parseShare)...)
 		case strings.ContainsAny(text, "0123456789") && shareHeading.MatchString(column.heading):
 			var part *big.Rat
 			if n, err := c.Hundredths(workbook.Percent, workbook.UnitOf(column.heading, workbook.Percent)); err == nil {
