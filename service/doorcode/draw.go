@@ -64,10 +64,7 @@ func explainNotDrawn(errcode int64) error {
 	if errcode == 0 {
 		return ErrNotDrawn
 	}
-	reason := cmp.Or(reasonsByCode[errcode], wechat.Explain(errcode))
-	if reason == "" {
-		reason = "请稍后重新打印"
-	}
+	reason := cmp.Or(reasonsByCode[errcode], wechat.Explain(errcode), "请稍后重新打印")
 	return fault.New(fault.Unavailable, ErrNotDrawn.Code, fmt.Sprintf("微信未能生成小程序码（错误码 %d）：%s", errcode, reason))
 }
 

@@ -12,7 +12,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -69,14 +68,7 @@ func ListInEstate(db *gorm.DB, estateID string) (Records, error) {
 // Read returns the record of a vote, survey or publicity period held offline (线下登记). It returns a not-found error if
 // there is no such record, or if it was declined or cancelled before confirmation.
 func Read(db *gorm.DB, id string) (*Record, error) {
-	rows, err := listBy(db, "id", id)
-	if err != nil {
-		return nil, err
-	}
-	if len(rows) == 0 {
-		return nil, fault.ErrNotFound
-	}
-	return &rows[0], nil
+	return store.One[Record](db, "outside record "+id, fmt.Sprintf(recordsWhere, "id"), openStates, []string{id})
 }
 
 // LockRecord locks an offline record's row until the transaction ends.

@@ -8,7 +8,6 @@ import (
 
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/way"
 	"gongdi/service/registry"
 )
@@ -18,22 +17,17 @@ COUNT(*) - COUNT(p.area) AS without_area,
 COALESCE(SUM(CASE WHEN ` + registry.Dwelling + ` THEN 1 ELSE 0 END), 0) AS dwellings
 FROM properties p WHERE p.estate_id = ? AND ? IN (p.estate_id, p.unit_id) AND ` + registry.NotRetired
 
-// Size holds the current number of homes and the floor area of an estate or stairwell, according to the registry.
-type Size struct {
-	Homes, Dwellings, WithoutArea int64
-	Area                          quantity.Area // total of the homes whose area is known
-}
-
-func readSize(db *gorm.DB, estateID, scopeID string) (Size, error) {
-	return store.Value[Size](db, "the count of the homes of "+scopeID, sizeOfPlace, estateID, scopeID)
+func readSize(db *gorm.DB, estateID, scopeID string) (registry.HomeSums, error) {
+	return store.Value[registry.HomeSums](db, "the count of the homes of "+scopeID, sizeOfPlace, estateID, scopeID)
 }
 
 // ReadSize returns the registry's totals for an estate or stairwell in the caller's area. The entry form suggests them
 // as an offline record's totals.
-func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model.ScopeType, id string) (Size, error) {
+func (s *Service) ReadSize(ctx context.Context, caller model.Caller, scope model.ScopeType,
+	id string) (registry.HomeSums, error) {
 	place, err := s.Registry.PlaceInArea(ctx, caller, string(scope), id)
 	if err != nil {
-		return Size{}, err
+		return registry.HomeSums{}, err
 	}
 	return readSize(s.DB.Read(ctx), place.EstateID, id)
 }

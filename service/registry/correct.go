@@ -186,10 +186,9 @@ func (c *Correction) CheckValues() error {
 // LockRevision locks a home's row and returns a new revision of it. It returns ErrPropertyChanged if version, which the
 // caller read earlier, is out of date, and ErrPropertyRetired if the home is retired.
 func (s *Service) LockRevision(tx *gorm.DB, id string, version *int) (*Revision, error) {
-	var p model.Property
-	err := tx.Raw(s.DB.Locked(PropertyByID), id).Take(&p).Error
+	p, err := store.One[model.Property](tx, "home "+id, s.DB.Locked(PropertyByID), id)
 	if err != nil {
-		return nil, fmt.Errorf("hold home %s: %w", id, store.NotFound(err))
+		return nil, err
 	}
 	if p.RetiredAt != nil {
 		return nil, ErrPropertyRetired
@@ -197,7 +196,7 @@ func (s *Service) LockRevision(tx *gorm.DB, id string, version *int) (*Revision,
 	if version != nil && *version != p.Version {
 		return nil, ErrPropertyChanged
 	}
-	return s.readRevision(tx, p)
+	return s.readRevision(tx, *p)
 }
 
 func (s *Service) correctHome(tx *gorm.DB, id string, c Correction) (*Revision, error) {

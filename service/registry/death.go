@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -31,18 +32,12 @@ func ReadDeaths(db *gorm.DB, propertyIDs []string) (map[string]quantity.Date, er
 }
 
 func queryDeaths(db *gorm.DB, query string, ids []string) (map[string]quantity.Date, error) {
-	var rows []struct {
+	type death struct {
 		OwnerID string
 		DiedOn  quantity.Date
 	}
-	if err := db.Raw(query, ids).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the deaths of owners: %w", err)
-	}
-	days := make(map[string]quantity.Date, len(rows))
-	for _, row := range rows {
-		days[row.OwnerID] = row.DiedOn
-	}
-	return days, nil
+	rows, err := store.All[death](db, "the deaths of owners", query, ids)
+	return slicex.ToMap(rows, func(d death) (string, quantity.Date) { return d.OwnerID, d.DiedOn }), err
 }
 
 // DeathsOf returns the dates of death of one home's deceased owners, keyed by owner id.

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -61,6 +62,6 @@ func (s *Service) HistoryOf(ctx context.Context, propertyID string, p Page) ([]C
 func maskState(h HomeState) State {
 	return State{
 		Area: h.Area, AreaSource: h.AreaSource, Floor: h.Floor, Use: h.Use, Incomplete: h.Incomplete,
-		Owners: maskOwners(h.Owners), Occupancy: h.Occupancy, Note: h.MaskedRemark(),
+		Owners: slicex.Map(h.Owners, maskOwner), Occupancy: h.Occupancy, Note: h.MaskedRemark(),
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/service/registry/address"
 )
@@ -199,9 +200,5 @@ func (b *searchBatch) compareLabels(query *gorm.DB) error {
 
 // ListFoundIDs returns the ids of found homes in their order.
 func ListFoundIDs(found []FoundHome) []string {
-	ids := make([]string, len(found))
-	for i := range found {
-		ids[i] = found[i].ID
-	}
-	return ids
+	return slicex.Map(found, func(home FoundHome) string { return home.ID })
 }

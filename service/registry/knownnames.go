@@ -2,10 +2,10 @@ package registry
 
 import (
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/internal/vault"
 )
 
@@ -37,23 +37,22 @@ func ReadHomeNames(db *gorm.DB, v *vault.Vault, propertyIDs []string) (map[strin
 }
 
 func readHomeNames(db *gorm.DB, v *vault.Vault, query string, ids []string) (map[string][]HomeNames, error) {
+	type named struct{ ID, EstateID, Room, GivenName, ListedName string }
+	rows, err := store.AllByIDs[named](db, "the names of homes", query, ids)
+	if err != nil {
+		return nil, err
+	}
 	all := map[string][]HomeNames{}
-	for some := range slices.Chunk(ids, BatchSize) {
-		var rows []struct{ ID, EstateID, Room, GivenName, ListedName string }
-		if err := db.Raw(query, some).Scan(&rows).Error; err != nil {
-			return nil, fmt.Errorf("read the names of homes: %w", err)
+	for _, row := range rows {
+		given, err := v.Decrypt(BoundNameField, row.GivenName)
+		if err != nil {
+			return nil, fmt.Errorf("decrypt the name of a binding: %w", err)
 		}
-		for _, row := range rows {
-			given, err := v.Decrypt(BoundNameField, row.GivenName)
-			if err != nil {
-				return nil, fmt.Errorf("decrypt the name of a binding: %w", err)
-			}
-			listed, err := v.Decrypt(ownerName, row.ListedName)
-			if err != nil {
-				return nil, fmt.Errorf("decrypt the name of an owner: %w", err)
-			}
-			all[row.ID] = append(all[row.ID], HomeNames{row.EstateID, row.Room, []string{given, listed}})
+		listed, err := v.Decrypt(ownerName, row.ListedName)
+		if err != nil {
+			return nil, fmt.Errorf("decrypt the name of an owner: %w", err)
 		}
+		all[row.ID] = append(all[row.ID], HomeNames{row.EstateID, row.Room, []string{given, listed}})
 	}
 	return all, nil
 }

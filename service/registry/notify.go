@@ -12,7 +12,7 @@ const (
 	MessageEnded     = "representation_ended"
 	MessageRejected  = "binding_rejected"
 	messageReopened  = "binding_reopened" // the binding must be verified again because the owners changed
-	MessageGone      = "binding_gone"     // the home is no longer on the owners' list
+	messageGone      = "binding_gone"     // the home is no longer on the owners' list
 
 	messageUnbound       = "binding_ended" // staff ended the binding
 	MessageOwnersChanged = "home_changed"  // tells owners of a sale, a death or another's ended binding
@@ -26,7 +26,7 @@ var pushTexts = map[string]string{
 	MessageVerified:  "您的房子核实好了",
 	MessageRejected:  "您的房子没有核实通过，请改一改",
 	messageReopened:  "您的房子要重新核实",
-	MessageGone:      "名册要重做，请过几天再找您家",
+	messageGone:      "名册要重做，请过几天再找您家",
 
 	messageUnbound:       "这个微信不能替您家办事了",
 	MessageOwnersChanged: "您家的登记有变动，请看一看",

@@ -61,8 +61,10 @@ func ownersAfter(before []Person, given []OwnerCorrection, today quantity.Date) 
 // otherwise with MatchPeople.
 func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, error) {
 	was, rest := make([]*Person, len(after)), slices.Clone(before)
+	var unnamed []int
 	for i, g := range given {
 		if g.ID == "" {
+			unnamed = append(unnamed, i)
 			continue
 		}
 		at := slices.IndexFunc(rest, func(p Person) bool { return p.ID == g.ID })
@@ -72,12 +74,6 @@ func pairOwners(after, before []Person, given []OwnerCorrection) ([]*Person, err
 		found := rest[at]
 		was[i], after[i].ID = &found, g.ID
 		rest = slices.Delete(rest, at, at+1)
-	}
-	var unnamed []int
-	for i, g := range given {
-		if g.ID == "" {
-			unnamed = append(unnamed, i)
-		}
 	}
 	others := slicex.Map(unnamed, func(i int) Person { return after[i] })
 	for n, found := range MatchPeople(others, rest) {

@@ -268,30 +268,25 @@ type HomeRecord struct {
 // Home returns the masked record (房屋档案) of a home in the caller's area.
 func (s *Service) Home(ctx context.Context, caller model.Caller, id string) (HomeRecord, error) {
 	db := s.DB.Read(ctx)
-	var p Property
 	query := "SELECT " + propertyColumns + " " + propertiesFrom + "p.id = ? AND e.area_code BETWEEN ?"
-	err := db.Raw(query, id, access.Area(caller.AreaCode)).Take(&p).Error
+	p, err := store.One[Property](db, "home "+id, query, id, access.Area(caller.AreaCode))
 	if err != nil {
-		return HomeRecord{}, fmt.Errorf("read home %s: %w", id, store.NotFound(err))
+		return HomeRecord{}, err
 	}
 	r, err := s.readRevision(db, p.Property)
 	if err != nil {
 		return HomeRecord{}, err
 	}
 	h := r.Before
-	return HomeRecord{Property: p, CertificateMasked: rule.MaskCertificate(h.Certificate), Owners: maskOwners(h.Owners),
-		NoteMasked: h.MaskedRemark(), SparePhonesMasked: h.MaskedSparePhones()}, nil
+	return HomeRecord{Property: *p, CertificateMasked: rule.MaskCertificate(h.Certificate), NoteMasked: h.MaskedRemark(),
+		Owners: slicex.Map(h.Owners, maskOwner), SparePhonesMasked: h.MaskedSparePhones()}, nil
 }
 
-func maskOwners(people []Person) []Owner {
-	owners := make([]Owner, 0, len(people))
-	for _, p := range people {
-		owners = append(owners, Owner{
-			ID: p.ID, Kind: p.Kind, Name: p.MaskedName(), Document: rule.MaskDocument(p.Document),
-			DocumentKind: p.DocumentKind, Sound: p.Sound, Phone: rule.MaskPhone(p.Phone), Share: p.ShareText(),
-		})
+func maskOwner(p Person) Owner {
+	return Owner{
+		ID: p.ID, Kind: p.Kind, Name: p.MaskedName(), Document: rule.MaskDocument(p.Document),
+		DocumentKind: p.DocumentKind, Sound: p.Sound, Phone: rule.MaskPhone(p.Phone), Share: p.ShareText(),
 	}
-	return owners
 }
 
 // ShareText returns the share of the home as a fraction, such as 1/2, or "" if it is unknown.

@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 )
 
@@ -19,12 +20,9 @@ var ErrOwnerQuestioned = fault.New(fault.Conflict, "owner_questioned",
 const IsQuestioned = "EXISTS (SELECT 1 FROM questioned_owners q WHERE q.owner_id = o.id AND q.is_confirmed = 0)"
 
 // IsOwnerQuestioned reports whether IsQuestioned holds for the owner with the given id.
-func IsOwnerQuestioned(db *gorm.DB, ownerID string) (isQuestioned bool, _ error) {
-	err := db.Raw("SELECT COUNT(*) > 0 FROM owners o WHERE o.id = ? AND "+IsQuestioned, ownerID).Scan(&isQuestioned).Error
-	if err != nil {
-		return false, fmt.Errorf("check whether owner %s is questioned: %w", ownerID, err)
-	}
-	return isQuestioned, nil
+func IsOwnerQuestioned(db *gorm.DB, ownerID string) (bool, error) {
+	const query = "SELECT COUNT(*) > 0 FROM owners o WHERE o.id = ? AND " + IsQuestioned
+	return store.Value[bool](db, "whether owner "+ownerID+" is questioned", query, ownerID)
 }
 
 const textQuestioned = "新的名册没有把您写成房主，请等社区重新核实\n%s。"

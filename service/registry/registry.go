@@ -5,7 +5,6 @@ package registry
 
 import (
 	"context"
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -86,10 +85,9 @@ const (
 // RequireInArea returns a not-found error unless the object with the given id exists and lies in the caller's area. The
 // query must select the object's id and area_code.
 func (s *Service) RequireInArea(ctx context.Context, caller model.Caller, query, id string) error {
-	var p place
-	err := s.DB.Read(ctx).Raw(query, id).Take(&p).Error
+	p, err := store.One[place](s.DB.Read(ctx), "the area of "+id, query, id)
 	if err != nil {
-		return fmt.Errorf("find where %s lies: %w", id, store.NotFound(err))
+		return err
 	}
 	return CheckArea(caller, p.AreaCode)
 }

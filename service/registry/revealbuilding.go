@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -143,13 +144,8 @@ func (s *Service) logWithinLimit(ctx context.Context, tx *gorm.DB, line audit.En
 	if err != nil {
 		return err
 	}
-	total := len(seen)
-	for _, home := range homes {
-		if !slices.Contains(seen, home.PropertyID) {
-			total++
-		}
-	}
-	if total > homesRevealedADay {
+	unseen := slicex.Count(homes, func(home RevealedHome) bool { return !slices.Contains(seen, home.PropertyID) })
+	if len(seen)+unseen > homesRevealedADay {
 		return ErrTooManyRevealed.WithRetryAfter(time.Hour)
 	}
 	for _, home := range homes {

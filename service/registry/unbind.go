@@ -44,6 +44,16 @@ func notifyAccounts(tx *gorm.DB, bound []labelledBinding, kind, format string, n
 	return messages.SendAll(tx, told)
 }
 
+// NotifyHomesGone tells residents that their home is being removed, because the import that created it is reverted. It
+// notifies the accounts with a pending or verified link (绑定) to such a home.
+func NotifyHomesGone(tx *gorm.DB, importID string, now time.Time) error {
+	bound, err := readBindings(tx, "p.first_import = ? AND b.status IN ('pending', 'verified')", importID)
+	if err != nil {
+		return err
+	}
+	return notifyAccounts(tx, bound, messageGone, "名册要重做，请过几天再找您家\n%s。", now)
+}
+
 // DescribeBinding returns the masked name and phone number of a bound resident, for display to staff.
 func (s *Service) DescribeBinding(b *model.Binding) (string, error) {
 	name, errName := s.Vault.Decrypt(BoundNameField, b.Name)

@@ -99,13 +99,12 @@ func (s *Service) preparePhone(ctx context.Context, c claim) (string, error) {
 	if c.PhoneCode == "" {
 		return "", nil
 	}
-	var row struct{ ID string }
-	err := s.DB.Read(ctx).Raw(homeThere, c.PropertyID).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
+	_, err := store.One[model.Property](s.DB.Read(ctx), "home "+c.PropertyID, homeThere, c.PropertyID)
+	if errors.Is(err, fault.ErrNotFound) {
 		return "", errUnknownHome
 	}
 	if err != nil {
-		return "", fmt.Errorf("find home %s: %w", c.PropertyID, err)
+		return "", err
 	}
 	if c.Relation == model.RelationOwner || c.Name == "" {
 		if _, err := s.checkTries(s.DB.Read(ctx), c); err != nil {

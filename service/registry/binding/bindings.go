@@ -7,7 +7,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -93,21 +92,15 @@ func (s *Service) BindingsOf(ctx context.Context, residentID string) ([]View, er
 }
 
 const (
-	bindingOf  = "SELECT COUNT(*) FROM bindings WHERE id = ? AND resident_id = ?"
+	bindingOf  = "SELECT id FROM bindings WHERE id = ? AND resident_id = ?"
 	endBinding = `UPDATE bindings SET status = 'ended', decided_at = ?
 WHERE id = ? AND resident_id = ? AND status <> 'ended'`
 )
 
 // CheckOwnBinding returns fault.ErrNotFound unless the binding belongs to the caller.
 func (s *Service) CheckOwnBinding(ctx context.Context, caller model.Caller, id string) error {
-	var n int64
-	if err := s.DB.Read(ctx).Raw(bindingOf, id, caller.ID).Scan(&n).Error; err != nil {
-		return fmt.Errorf("find binding %s: %w", id, err)
-	}
-	if n == 0 {
-		return fault.ErrNotFound
-	}
-	return nil
+	_, err := store.One[model.Binding](s.DB.Read(ctx), "binding "+id, bindingOf, id, caller.ID)
+	return err
 }
 
 // MoveOut ends the caller's own binding to a home (搬离). Ballots already cast remain valid.

@@ -52,13 +52,11 @@ func takePhotos(tx *gorm.DB, residentID string, from []model.Binding, named []st
 		if b.Status != model.BindingPending {
 			continue
 		}
-		photos, err := files.List(tx, TitlePhotos(b.ID))
+		photos, err := files.ListIDs(tx, TitlePhotos(b.ID))
 		if err != nil {
 			return nil, err
 		}
-		for _, photo := range photos {
-			detached = append(detached, photo.ID)
-		}
+		detached = append(detached, photos...)
 		if err := files.DetachExcept(tx, TitlePhotos(b.ID), nil); err != nil {
 			return nil, err
 		}

@@ -101,11 +101,7 @@ func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error 
 
 // ForgetTries deletes the failed binding attempts that are too old to count.
 func (s *Service) ForgetTries(ctx context.Context) error {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("DELETE FROM binding_tries WHERE at < ?", s.triesCountFrom()).Error
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return store.Exec(tx, "forget wrong tries", "DELETE FROM binding_tries WHERE at < ?", s.triesCountFrom())
 	})
-	if err != nil {
-		return fmt.Errorf("forget wrong tries: %w", err)
-	}
-	return nil
 }

@@ -2,6 +2,7 @@ package importing
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -58,10 +59,7 @@ func (s *Service) saveDryRun(
 	if err != nil {
 		return Report{}, err
 	}
-	estate := o.Estate
-	if o.placedIn != "" {
-		estate = o.placedIn
-	}
+	estate := cmp.Or(o.placedIn, o.Estate)
 	options, err := json.Marshal(savedOptions{FileName: o.FileName, Estate: estate, Building: o.Building,
 		Columns: o.Columns, Overrule: o.Overrule, Communities: o.Communities, OmitCommonRooms: o.OmitCommonRooms,
 		Outlined: o.outlined, Sheets: pinSheets(o.Sheets, report.Sheets)})
@@ -107,13 +105,9 @@ func pinSheets(answers map[string]string, shown []roster.SheetEstate) map[string
 const dryRunOf = "SELECT * FROM roster_dry_runs WHERE id = ? AND area_code BETWEEN ? AND expires_at > ?"
 
 // dryRun returns a saved dry run in the caller's area that has not expired.
-func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (model.RosterDryRun, error) {
-	var row model.RosterDryRun
-	err := s.DB.Read(ctx).Raw(dryRunOf, id, access.Area(caller.AreaCode), s.Now()).Take(&row).Error
-	if err != nil {
-		return row, fmt.Errorf("read dry run %s: %w", id, store.NotFound(err))
-	}
-	return row, nil
+func (s *Service) dryRun(ctx context.Context, caller model.Caller, id string) (*model.RosterDryRun, error) {
+	return store.One[model.RosterDryRun](s.DB.Read(ctx), "dry run "+id, dryRunOf, id, access.Area(caller.AreaCode),
+		s.Now())
 }
 
 // ApplyDryRun imports the file of a saved dry run, with the area and column settings of that run. The registry may have

@@ -236,15 +236,12 @@ func (e *importRun) runImport() error {
 }
 
 func (e *importRun) findFirstImport(street string) error {
-	var earlier []model.RosterImport
-	if err := e.tx.Raw("SELECT at "+importsFrom+" AND file_digest = ? ORDER BY at LIMIT 1", access.Area(street),
-		e.paper.digest).Scan(&earlier).Error; err != nil {
-		return fmt.Errorf("look for an earlier import of the file: %w", err)
+	earlier, err := store.First[model.RosterImport](e.tx, "an earlier import of the file",
+		"SELECT at "+importsFrom+" AND file_digest = ? ORDER BY at LIMIT 1", access.Area(street), e.paper.digest)
+	if earlier != nil {
+		e.firstImport = &earlier.At
 	}
-	if len(earlier) > 0 {
-		e.firstImport = &earlier[0].At
-	}
-	return nil
+	return err
 }
 
 // skipSite reports whether the import skips an estate because it is retired or was moved out of the caller's area, and

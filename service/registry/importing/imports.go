@@ -9,6 +9,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -46,9 +47,8 @@ func (s *Service) ImportsOf(ctx context.Context, caller model.Caller, p registry
 
 // ImportOf returns one import in the caller's area with its report, or a saved dry run that can still be applied.
 func (s *Service) ImportOf(ctx context.Context, caller model.Caller, id string) (Import, error) {
-	var row model.RosterImport
-	err := s.DB.Read(ctx).Raw("SELECT * "+importsFrom+" AND id = ?", access.Area(caller.AreaCode), id).Take(&row).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
+	row, err := readImport(s.DB.Read(ctx), caller, id)
+	if errors.Is(err, fault.ErrNotFound) {
 		d, err := s.dryRun(ctx, caller, id)
 		if err != nil {
 			return Import{}, err
@@ -56,9 +56,15 @@ func (s *Service) ImportOf(ctx context.Context, caller model.Caller, id string) 
 		return importOf(model.RosterImport{ID: d.ID, StaffID: d.StaffID, Report: d.Report, At: d.At})
 	}
 	if err != nil {
-		return Import{}, fmt.Errorf("read import %s: %w", id, err)
+		return Import{}, err
 	}
-	return importOf(row)
+	return importOf(*row)
+}
+
+// readImport returns the row of an import in the caller's area, or fault.ErrNotFound.
+func readImport(db *gorm.DB, caller model.Caller, id string) (*model.RosterImport, error) {
+	const query = "SELECT * " + importsFrom + " AND id = ?"
+	return store.One[model.RosterImport](db, "import "+id, query, access.Area(caller.AreaCode), id)
 }
 
 func importOf(row model.RosterImport) (Import, error) {

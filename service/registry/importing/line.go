@@ -10,6 +10,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -159,9 +160,7 @@ func lineOf(row *roster.Row) *line {
 		l.home.Incomplete = string(row.Finding.Code)
 	}
 	l.takeOwners(row)
-	for _, o := range row.NonOwners {
-		l.nonOwners = append(l.nonOwners, personOf(o))
-	}
+	l.nonOwners = slicex.Map(row.NonOwners, personOf)
 	return l
 }
 

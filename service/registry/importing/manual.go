@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 
+	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 )
@@ -49,7 +51,7 @@ func (e *importRun) readHistories(ids []string) (map[string]history, error) {
 // findBereaved returns the set of those homes in the given histories that have a present or former owner recorded as
 // dead.
 func (e *importRun) findBereaved(past map[string]history) (map[string]bool, error) {
-	homeOf, bereaved := map[string]string{}, map[string]bool{}
+	homeOf := map[string]string{}
 	for id, h := range past {
 		for _, c := range h {
 			for _, p := range slices.Concat(c.Before.Owners, c.After.Owners) {
@@ -57,16 +59,9 @@ func (e *importRun) findBereaved(past map[string]history) (map[string]bool, erro
 			}
 		}
 	}
-	for some := range slices.Chunk(slices.Collect(maps.Keys(homeOf)), registry.BatchSize) {
-		var dead []string
-		if err := e.tx.Raw("SELECT owner_id FROM deaths WHERE owner_id IN ?", some).Scan(&dead).Error; err != nil {
-			return nil, fmt.Errorf("look for deaths: %w", err)
-		}
-		for _, id := range dead {
-			bereaved[homeOf[id]] = true
-		}
-	}
-	return bereaved, nil
+	const query = "SELECT owner_id FROM deaths WHERE owner_id IN ?"
+	dead, err := store.AllByIDs[string](e.tx, "the deaths of owners", query, slices.Collect(maps.Keys(homeOf)))
+	return slicex.ToMap(dead, func(id string) (string, bool) { return homeOf[id], true }), err
 }
 
 // readEdits returns the histories of the homes in which a clerk has changed something or recorded a death. A home with

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	rule "gongdi/model/rule/roster"
@@ -31,9 +32,7 @@ func (s *Service) placeList(ctx context.Context, caller model.Caller, o *ImportO
 	if err != nil {
 		return err
 	}
-	for _, f := range former {
-		o.stored = append(o.stored, f.Label)
-	}
+	o.stored = slicex.Map(former, func(f model.FormerLabel) string { return f.Label })
 	given, name := strings.TrimSpace(o.Estate), rule.PlaceName(o.Estate)
 	o.Estate, o.Reason = name, strings.TrimSpace(o.Reason)
 	var named []model.Estate

@@ -16,7 +16,6 @@ import (
 	"gongdi/service/support/audit"
 	"gongdi/service/support/county"
 	"gongdi/service/support/figurelog"
-	"gongdi/service/support/messages"
 )
 
 // Errors that prevent an import from being reverted.
@@ -45,12 +44,11 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 		if err := s.lockStreet(tx, caller.AreaCode); err != nil {
 			return err
 		}
-		var row model.RosterImport
-		err := tx.Raw("SELECT * "+importsFrom+" AND id = ?", access.Area(caller.AreaCode), id).Take(&row).Error
+		row, err := readImport(tx, caller, id)
 		if err != nil {
-			return fmt.Errorf("read import %s: %w", id, store.NotFound(err))
+			return err
 		}
-		r := &reversal{importRun: s.newImport(ctx, tx, caller, &parsedList{}, ImportOptions{}), row: row, reason: reason}
+		r := &reversal{importRun: s.newImport(ctx, tx, caller, &parsedList{}, ImportOptions{}), row: *row, reason: reason}
 		r.id = id
 		return r.runReversal()
 	})
@@ -236,27 +234,7 @@ func (r *reversal) restoreYears() error {
 	return figurelog.Record(r.tx, figurelog.Estate, i.Dated...)
 }
 
-const (
-	tiesToBrought = `SELECT b.id, b.resident_id, p.label FROM bindings b JOIN properties p ON p.id = b.property_id
-WHERE p.first_import = ? AND b.status IN ('pending', 'verified') ORDER BY b.id`
-	textGone = "名册要重做，请过几天再找您家\n%s。"
-)
-
-// notifyBound tells residents that their home is being removed, because the import that created it is reverted. It
-// notifies the accounts with a pending or verified link (绑定) to such a home.
-func (r *reversal) notifyBound() error {
-	var ties []struct{ ID, ResidentID, Label string }
-	if err := r.tx.Raw(tiesToBrought, r.id).Scan(&ties).Error; err != nil {
-		return fmt.Errorf("find bindings to the homes of import %s: %w", r.id, err)
-	}
-	for _, b := range ties {
-		if err := messages.Send(r.tx, []string{b.ResidentID},
-			registry.NewNotification(registry.MessageGone, b.ID, fmt.Sprintf(textGone, b.Label)), r.at); err != nil {
-			return err
-		}
-	}
-	return nil
-}
+func (r *reversal) notifyBound() error { return registry.NotifyHomesGone(r.tx, r.id, r.at) }
 
 // removePlaces deletes the homes that the import created, and the stairwells and buildings that this leaves empty. If
 // there were such homes, it also deletes the import's new estates and communities that are now empty and unused.

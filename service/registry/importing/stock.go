@@ -2,11 +2,13 @@ package importing
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -201,10 +203,7 @@ func (c *count) addStocked(h *storedHome) {
 
 // countHeads returns the number of voters that the list shows, without the answers to questions of the roll.
 func (c *count) countHeads() int {
-	keys := map[string]bool{}
-	for _, key := range heads.GroupByList(c.voting) {
-		keys[key] = true
-	}
+	keys := slicex.Set(slices.Collect(maps.Values(heads.GroupByList(c.voting))))
 	if c.hasDeveloper {
 		return len(keys) + 1
 	}

@@ -1,6 +1,7 @@
 package importing
 
 import (
+	"cmp"
 	"slices"
 
 	"gongdi/internal/slicex"
@@ -33,10 +34,8 @@ func (s *estateImport) updateHomes(lines []match) error {
 	registry.RunParallel(len(lines), func(i int) {
 		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]], past[ids[i]], sellers[ids[i]])
 	})
-	for _, err := range failures {
-		if err != nil {
-			return err
-		}
+	if err := cmp.Or(failures...); err != nil {
+		return err
 	}
 	if s.dead, err = registry.ReadDeaths(s.tx, ids); err != nil {
 		return err

@@ -116,11 +116,10 @@ func (e *Estate) addAnswers(rows []model.RollAnswer) (answers []heads.Answer) {
 	return answers
 }
 
-func joinIDs(ids []string) string { return strings.Join(slices.Sorted(slices.Values(ids)), ",") }
-
 func (h *home) joinOwnerIDs() string {
 	ids := slicex.Map(h.owners, func(o owner) string { return o.ID })
-	return joinIDs(ids)
+	slices.Sort(ids)
+	return strings.Join(ids, ",")
 }
 
 // toListed returns the home as package heads compares it. The developer's homes get no owners, because they are one

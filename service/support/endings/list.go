@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -161,23 +162,19 @@ func (s *Service) List(ctx context.Context, caller model.Caller, f Filter) ([]Vi
 }
 
 func addPapersAndTasks(db *gorm.DB, views []View) error {
-	ids, byID := make([]string, len(views)), map[string]*View{}
-	for i := range views {
-		ids[i], byID[views[i].ID] = views[i].ID, &views[i]
-	}
+	ids := slicex.Map(views, func(v View) string { return v.ID })
 	papers, err := files.IDsOf(db, Papers("").Type, ids)
 	if err != nil {
 		return err
-	}
-	for id, fileIDs := range papers {
-		byID[id].FileIDs = fileIDs
 	}
 	var tasks []model.EndingTask
 	if err := db.Where("ending_id IN ? AND done_at IS NULL", ids).Order("id").Find(&tasks).Error; err != nil {
 		return fmt.Errorf("list the tasks of endings: %w", err)
 	}
-	for _, task := range tasks {
-		byID[task.EndingID].Tasks = append(byID[task.EndingID].Tasks, task)
+	tasksOf := slicex.GroupBy(tasks, func(task model.EndingTask) string { return task.EndingID })
+	for i, id := range ids {
+		views[i].FileIDs = papers[id]
+		views[i].Tasks = tasksOf[id]
 	}
 	return nil
 }
