@@ -51,10 +51,7 @@ func (h *handlers) registerBindings(a *api.API) {
 		h.listWrongTries)
 	followed := staff.PostRoute("/wrong-tries/{property_id}/follow-up", tag,
 		"record what the owners said about failed attempts to bind; new attempts list the home again", model.DecideBindings)
-	followed.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Registry.CheckPropertyInArea(ctx, caller, param("property_id"))
-	}
-	api.Handle(a, followed, h.followUpTries)
+	api.Handle(a, withCheck(followed, "property_id", h.Registry.CheckPropertyInArea), h.followUpTries)
 	api.Handle(a, h.onBinding(staff.PostRoute("/bindings/{id}/verify", tag,
 		"verify a binding, and add the owner to the registry if she is missing there",
 		model.DecideBindings)), h.verifyBinding)
@@ -66,10 +63,7 @@ func (h *handlers) registerBindings(a *api.API) {
 
 // onBinding extends the route with a check that the binding in the path is to a home in the caller's area.
 func (h *handlers) onBinding(r api.Route) api.Route {
-	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Bindings.CheckBindingInArea(ctx, caller, param("id"))
-	}
-	return r
+	return withCheck(r, "id", h.Bindings.CheckBindingInArea)
 }
 
 func (h *handlers) listBindings(ctx context.Context, in *struct {

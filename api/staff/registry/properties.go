@@ -89,12 +89,17 @@ func (h *handlers) registerProperties(a *api.API) {
 		model.RevealPerson)), h.revealBuilding)
 }
 
-// onHome extends the route with a check that the home in the path is in the caller's area.
-func (h *handlers) onHome(r api.Route) api.Route {
+// withCheck extends the route with a check of the object whose id is in the named path parameter.
+func withCheck(r api.Route, name string, check func(context.Context, model.Caller, string) error) api.Route {
 	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Registry.CheckPropertyInArea(ctx, caller, param("id"))
+		return check(ctx, caller, param(name))
 	}
 	return r
+}
+
+// onHome extends the route with a check that the home in the path is in the caller's area.
+func (h *handlers) onHome(r api.Route) api.Route {
+	return withCheck(r, "id", h.Registry.CheckPropertyInArea)
 }
 
 func (h *handlers) listHomes(ctx context.Context, in *struct {

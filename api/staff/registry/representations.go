@@ -34,17 +34,11 @@ func (h *handlers) registerRepresentations(a *api.API) {
 	api.Handle(a, staff.GetRoute("/barred-agents", tag, "list the people who may not be an agent",
 		model.CheckPaper), h.listBarred)
 	unbar := staff.DeleteRoute("/barred-agents/{id}", tag, "remove a person from the barred agents", model.CheckPaper)
-	unbar.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Voting.Authority.RequireBarredAgent(ctx, caller, param("id"))
-	}
-	api.Handle(a, unbar, h.unbarAgent)
+	api.Handle(a, withCheck(unbar, "id", h.Voting.Authority.RequireBarredAgent), h.unbarAgent)
 }
 
 func (h *handlers) onRepresentation(r api.Route) api.Route {
-	r.Check = func(ctx context.Context, caller model.Caller, param api.Params) error {
-		return h.Representations.CheckRepresentationInArea(ctx, caller, param("id"))
-	}
-	return r
+	return withCheck(r, "id", h.Representations.CheckRepresentationInArea)
 }
 
 type representativeAnswer = api.Body[representation.Representative]
