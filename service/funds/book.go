@@ -81,6 +81,9 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 			return err
 		}
 	}
+	if err := checkGiftRefund(tx, v); err != nil {
+		return err
+	}
 	if v.Source != model.MaintenanceFund || v.PledgeID == "" {
 		return nil
 	}
@@ -95,6 +98,27 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 	}
 	return store.Exec(tx, "draw on the maintenance fund of home "+v.PropertyID,
 		"UPDATE maintenance_balances SET balance = balance - ? WHERE property_id = ?", drawn, v.PropertyID)
+}
+
+// checkGiftRefund returns ErrAboveReceived if v refunds more than is left of the payments on a pledge to an estate,
+// because a receipt was reversed after v was entered. It skips the refunds of lifts and collections (筹资), which
+// prepareLiftBooking and followCollections check.
+func checkGiftRefund(tx *gorm.DB, v *model.Voucher) error {
+	if v.Kind != model.Refund || v.PurposeType != model.ForEstate {
+		return nil
+	}
+	p, err := readPledge(tx, pledgeByID, v.PledgeID)
+	if err != nil || p.CollectionID != "" {
+		return err
+	}
+	got, err := sumsOf(tx, []string{p.ID})
+	if err != nil {
+		return err
+	}
+	if left := got[p.ID].net[v.Source]; v.Amount > left {
+		return ErrAboveReceived.WithExtra("at_most_fen", int64(max(left, 0)))
+	}
+	return nil
 }
 
 // reverseSides returns the given booking sides with debit and credit swapped, so that they cancel the originals.

@@ -181,3 +181,24 @@ func TestAGiftAndACollectionAreTwoNamedSums(t *testing.T) {
 		c.Get(c.owners[2], "/api/v1/notices/"+notice.Text("notice_id")).Has("已收到300.00元", "居民自愿出资：已收到500.00元")
 	})
 }
+
+// TestAGiftIsNotRefundedAfterItsReceiptIsReversed enters a refund while the gift is still in the ledger. A neighbour's
+// gift keeps the ledger's balance high enough to pay it.
+func TestAGiftIsNotRefundedAfterItsReceiptIsReversed(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		gift := pledges + "/" + c.offer(0, "cash", 300_00, nil).Want(201).Text("id")
+		neighbours := pledges + "/" + c.offer(1, "cash", 500_00, nil).Want(201).Text("id")
+		c.check(c.Post(c.clerk, neighbours+"/receipts", c.newPaper(500_00, "cash"))).Want(200)
+		c.check(c.Post(c.clerk, gift+"/receipts", c.newPaper(100_00, "cash"))).Want(200)
+		mistaken := c.check(c.Post(c.clerk, gift+"/receipts", c.newPaper(200_00, "cash"))).Want(200)
+		tooMuch := c.Post(c.clerk, gift+"/refunds", c.newPaper(200_00, "cash")).Want(201)
+		rest := c.Post(c.clerk, gift+"/refunds", c.newPaper(100_00, "cash")).Want(201)
+		c.reverse(mistaken).Want(200)
+
+		c.check(tooMuch).Code(409, "above_received")
+		c.check(rest).Want(200)
+		wantAt(t, c.Get(c.clerk, gift), 100_00, "refunded_fen")
+		wantAt(t, c.Get(c.clerk, staffAPI+"ledger?purpose_type=estate&purpose_id="+c.estateID), 500_00, "balances", "cash")
+	})
+}
