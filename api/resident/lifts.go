@@ -129,18 +129,17 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 	UnitPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
-		Stance   model.Stance  `json:"stance" enum:"@stance"`
-		WillPay  model.WillPay `json:"will_pay" enum:"@will_pay"`
-		MaxFen   *quantity.Fen `json:"max_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the maximum amount that the household would pay"`
-		Concerns []string      `json:"concerns,omitempty" maxItems:"5" enum:"@lift_concern"`
+		Stance   model.Stance    `json:"stance" enum:"@stance"`
+		WillPay  model.WillPay   `json:"will_pay" enum:"@will_pay"`
+		MaxFen   *quantity.Fen   `json:"max_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the maximum amount that the household would pay"`
+		Concerns []model.Concern `json:"concerns,omitempty" maxItems:"5" enum:"@lift_concern"`
 
 		PlanID  string `json:"plan_id,omitempty" maxLength:"64" example:"01k7g3m9q2v8x4c6b5n0r1t7wz" doc:"required with an owner's will_pay no: the id of the lift plan whose share the owner declines. The home's pledge to that plan is withdrawn; an owner's earlier stance and concerns are kept"`
 		Version int    `json:"plan_version,omitempty" minimum:"1" maximum:"100000" example:"1" doc:"with plan_id: the version of the plan that the caller read"`
 	}
 }) (*api.Body[unitIntentsBody], error) {
 	said := model.LiftIntent{Stance: in.Body.Stance, WillPay: in.Body.WillPay,
-		MaxFen: in.Body.MaxFen}
-	said.Concerns = slicex.Map(in.Body.Concerns, func(c string) model.Concern { return model.Concern(c) })
+		MaxFen: in.Body.MaxFen, Concerns: in.Body.Concerns}
 	var err error
 	switch {
 	case in.Body.PlanID == "":

@@ -223,9 +223,10 @@ func readBalance(db *gorm.DB, propertyID string) (*model.MaintenanceBalance, err
 
 // HomeBalance is a home with its recorded maintenance fund; Balance is nil when none is recorded.
 type HomeBalance struct {
-	PropertyID, Label string
-	Balance           *quantity.Fen
-	AsOf              quantity.Date
+	PropertyID string        `json:"property_id"`
+	Label      string        `json:"label"`
+	Balance    *quantity.Fen `json:"balance_fen" nullable:"true" doc:"the home's maintenance fund balance; null if no balance is recorded"`
+	AsOf       quantity.Date `json:"as_of,omitempty" format:"date"`
 }
 
 // BalancesFor returns one page of the homes of a lift's stairwell or of an estate, with their maintenance fund

@@ -25,18 +25,21 @@ var (
 	errPriceTooHigh = fault.InvalidField("body.price_fen", "后加入的金额应低于各户分摊的总额")
 )
 
-// Newcomers lists the homes that want to join a lift later (后加入), and the price that each is to pay for joining.
+// Newcomers lists the homes that want to join a lift later (后加入), and the price that each is to pay for joining. A
+// Price of 0 means the price that follows from the current version.
 type Newcomers struct {
-	PropertyIDs []string
-	Price       quantity.Fen // the price for each home; 0 means the price that follows from the current version
-	Judgment    string       // the court judgment that sets the price, if any
+	PropertyIDs []string     `json:"property_ids" minItems:"1" maxItems:"200"`
+	Price       quantity.Fen `json:"price_fen,omitempty" minimum:"1" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan; the paying homes must sign it unless judgment is given"`
+	Judgment    string       `json:"judgment,omitempty" maxLength:"100" doc:"the court and case number of a judgment that sets the price in place of the paying homes' consent; printed on the agreement"`
 }
 
 // JoiningEffect says what one home pays or gets back when further homes join a lift later (后加入). Pays is the rise in
 // the home's part of the cost, and Back is the fall.
 type JoiningEffect struct {
-	Share      model.LiftShare
-	Pays, Back quantity.Fen
+	PropertyID string       `json:"property_id"`
+	Label      string       `json:"label"`
+	Pays       quantity.Fen `json:"pays_fen"`
+	Back       quantity.Fen `json:"back_fen"`
 }
 
 // QuoteBuyIn computes what the homes that join a lift later (后加入) would pay, and what each other home would get back.
@@ -61,7 +64,8 @@ func (s *Service) QuoteBuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers
 	out := make([]JoiningEffect, 0, len(next.Shares))
 	for _, own := range next.Shares {
 		more := after[own.PropertyID] - before[own.PropertyID]
-		out = append(out, JoiningEffect{Share: own, Pays: max(more, 0), Back: max(-more, 0)})
+		out = append(out, JoiningEffect{PropertyID: own.PropertyID, Label: own.Label, Pays: max(more, 0),
+			Back: max(-more, 0)})
 	}
 	return out, err
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
@@ -201,13 +202,17 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 
 // Campaign is a stairwell's request for a lift (发起) as listed for staff, with its counts of homes, answers and plans.
 type Campaign struct {
-	model.LiftCampaign
-	UnitLabel            string
-	Homes, Answers, Want int64
-	Plans                int64
+	ID        string    `json:"id"`
+	UnitID    string    `json:"unit_id"`
+	Unit      string    `json:"unit"`
+	StartedAt time.Time `json:"started_at"`
+	Homes     int64     `json:"homes"`
+	Answers   int64     `json:"answers"`
+	Want      int64     `json:"want"`
+	Plans     int64     `json:"plans"`
 }
 
-const campaignColumns = `c.*, CONCAT(e.name, b.label, u.label) AS unit_label,
+const campaignColumns = `c.id, c.unit_id, c.started_at, CONCAT(e.name, b.label, u.label) AS unit,
 (SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND ` + registry.NotAccessory + `
 AND ` + registry.NotRetired + `) AS homes,
 (SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `) AS answers,

@@ -32,8 +32,8 @@ type StepProgress struct {
 
 // UnmetGate is an unmet precondition (关口) of an official step in installing a lift, with the reason.
 type UnmetGate struct {
-	Gate model.Gate
-	Why  string
+	Gate model.Gate `json:"gate" enum:"@lift_gate"`
+	Why  string     `json:"why"`
 }
 
 // StepFiles returns the reference under which the documents of a lift plan's official step are stored.

@@ -57,7 +57,7 @@ type PledgeBody struct {
 	ToCome      quantity.Fen       `json:"to_come_fen" doc:"the amount that may still be received; 0 for a pledge that has ended, unless a settlement (结算) asks for more"`
 	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); leaving_fen is deducted"`
 	OnlyIf      *OnlyIfBody        `json:"only_if,omitempty"`
-	LapsesWhen  []string           `json:"lapses_when" enum:"@lapse"`
+	LapsesWhen  []funds.Lapse      `json:"lapses_when" enum:"@lapse"`
 	Because     funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
 	DueOn       quantity.Date      `json:"due_on,omitempty" format:"date"`
 	Ground      model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground"`
@@ -132,7 +132,7 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 		ToCome: st.StillToCome(), RefundDue: due, Leaving: st.SumLeaving(), AwaitsSettlement: st.Refund.AwaitsSettlement,
 		Claim: claim, Settlement: ownSettlement(st.Settlement, st.Line()),
 		Owed: st.Owed(), NotAsked: st.NotAsked,
-		Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
+		LapsesWhen: st.LapsesIf, Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
 		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
@@ -147,7 +147,6 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Received: st.BySource[part.Source],
 			RefundDue: max(st.Refund.BySource[part.Source]-st.Leaving[part.Source], 0)})
 	}
-	b.LapsesWhen = slicex.Map(st.LapsesIf, func(l funds.Lapse) string { return string(l) })
 	if p.Most != nil || p.LeastHomes != nil {
 		b.OnlyIf = &OnlyIfBody{Most: p.Most, Homes: p.LeastHomes}
 	}

@@ -10,7 +10,6 @@ import (
 
 	"gongdi/api"
 	"gongdi/internal/fault"
-	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -395,22 +394,20 @@ func LiftCounts(in *lifts.Intents) LiftCountsBody {
 
 // LiftIntentBody is one household's non-binding opinion on a lift (意愿摸底).
 type LiftIntentBody struct {
-	PropertyID string        `json:"property_id"`
-	Label      string        `json:"label"`
-	Floor      *int          `json:"floor" nullable:"true"`
-	Stance     model.Stance  `json:"stance" enum:"@stance"`
-	WillPay    model.WillPay `json:"will_pay" enum:"@will_pay"`
-	MaxFen     *quantity.Fen `json:"max_fen" nullable:"true"`
-	Concerns   []string      `json:"concerns" enum:"@lift_concern"`
-	At         time.Time     `json:"at"`
+	PropertyID string          `json:"property_id"`
+	Label      string          `json:"label"`
+	Floor      *int            `json:"floor" nullable:"true"`
+	Stance     model.Stance    `json:"stance" enum:"@stance"`
+	WillPay    model.WillPay   `json:"will_pay" enum:"@will_pay"`
+	MaxFen     *quantity.Fen   `json:"max_fen" nullable:"true"`
+	Concerns   []model.Concern `json:"concerns" enum:"@lift_concern"`
+	At         time.Time       `json:"at"`
 }
 
 // LiftIntent converts one household's opinion on a lift to its response body.
 func LiftIntent(s lifts.HomeIntent) LiftIntentBody {
-	b := LiftIntentBody{
+	return LiftIntentBody{
 		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,
-		MaxFen: s.MaxFen, At: s.At,
+		MaxFen: s.MaxFen, Concerns: s.Concerns, At: s.At,
 	}
-	b.Concerns = slicex.Map(s.Concerns, func(c model.Concern) string { return string(c) })
-	return b
 }

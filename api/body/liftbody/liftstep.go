@@ -9,24 +9,17 @@ import (
 
 // LiftStepBody is one step of the official procedure for installing a lift, with its status and conditions.
 type LiftStepBody struct {
-	Step       model.Step      `json:"step" enum:"@lift_step"`
-	Name       string          `json:"name"`
-	Department string          `json:"department"`
-	Status     string          `json:"status" enum:"waiting,under_way,done"`
-	BegunOn    quantity.Date   `json:"begun_on,omitempty" format:"date"`
-	DoneOn     quantity.Date   `json:"done_on,omitempty" format:"date"`
-	Note       string          `json:"note,omitempty"`
-	Needs      []string        `json:"needs" enum:"@lift_gate"`
-	After      []string        `json:"after" enum:"@lift_step" doc:"the steps that must be completed before this one"`
-	Unmet      []LiftUnmetBody `json:"unmet" doc:"the conditions for completing the step that are not yet met"`
-	Files      []string        `json:"file_ids"`
-}
-
-// LiftUnmetBody is a condition for completing a step of a lift's official procedure that is not yet met, with the
-// reason.
-type LiftUnmetBody struct {
-	Gate model.Gate `json:"gate" enum:"@lift_gate"`
-	Why  string     `json:"why"`
+	Step       model.Step        `json:"step" enum:"@lift_step"`
+	Name       string            `json:"name"`
+	Department string            `json:"department"`
+	Status     string            `json:"status" enum:"waiting,under_way,done"`
+	BegunOn    quantity.Date     `json:"begun_on,omitempty" format:"date"`
+	DoneOn     quantity.Date     `json:"done_on,omitempty" format:"date"`
+	Note       string            `json:"note,omitempty"`
+	Needs      []model.Gate      `json:"needs" enum:"@lift_gate"`
+	After      []model.Step      `json:"after" enum:"@lift_step" doc:"the steps that must be completed before this one"`
+	Unmet      []lifts.UnmetGate `json:"unmet" doc:"the conditions for completing the step that are not yet met"`
+	Files      []string          `json:"file_ids"`
 }
 
 // LiftStep converts a step of a lift's official procedure to its response body.
@@ -34,7 +27,7 @@ func LiftStep(w lifts.StepProgress) LiftStepBody {
 	b := LiftStepBody{
 		Step: w.Code, Name: w.Name, Department: w.Department, Status: "waiting", BegunOn: w.Row.BegunOn,
 		DoneOn: w.Row.DoneOn, Note: w.Row.Note,
-		Needs: stepWords(w.Gates), After: stepWords(w.After),
+		Needs: w.Gates, After: w.After, Unmet: w.Unmet,
 	}
 	switch {
 	case b.DoneOn != "":
@@ -42,15 +35,6 @@ func LiftStep(w lifts.StepProgress) LiftStepBody {
 	case b.BegunOn != "":
 		b.Status = "under_way"
 	}
-	b.Unmet = slicex.Map(w.Unmet, func(u lifts.UnmetGate) LiftUnmetBody { return LiftUnmetBody{Gate: u.Gate, Why: u.Why} })
 	b.Files = slicex.Map(w.Files, func(f model.File) string { return f.ID })
 	return b
-}
-
-func stepWords[T model.Gate | model.Step](of []T) []string {
-	out := make([]string, 0, len(of))
-	for _, one := range of {
-		out = append(out, string(one))
-	}
-	return out
 }

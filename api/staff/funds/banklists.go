@@ -93,7 +93,7 @@ type bankCandidateBody struct {
 	Collection  string                   `json:"collection_title,omitempty"`
 	Left        quantity.Fen             `json:"left_fen" doc:"the amount of the pledge that is still to be received"`
 	Sure        bank.Certainty           `json:"sure" enum:"@certainty"`
-	Reasons     []string                 `json:"reasons" enum:"@bank_reason"`
+	Reasons     []bank.Reason            `json:"reasons" enum:"@bank_reason"`
 
 	MayExceed bool `json:"may_exceed,omitempty" doc:"true for a lift share, for which above_share allows more than left_fen"`
 }
@@ -187,14 +187,13 @@ func bankRowOf(r *bank.Row) bankRowBody {
 
 func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
 	p := c.Pledge
-	body := bankCandidateBody{
+	return bankCandidateBody{
 		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
-		Left: c.Left, Sure: c.Sure, Collection: p.CollectionTitle, Estate: c.Estate, MayExceed: p.IsLiftShare(),
+		Left: c.Left, Sure: c.Sure, Reasons: c.Reasons, Collection: p.CollectionTitle, Estate: c.Estate,
+		MayExceed: p.IsLiftShare(),
 		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 			Name: p.ContributorName},
 	}
-	body.Reasons = slicex.Map(c.Reasons, func(why bank.Reason) string { return string(why) })
-	return body
 }
 
 func (h *handlers) searchBankCandidates(ctx context.Context, in *struct {
@@ -209,21 +208,15 @@ func (h *handlers) searchBankCandidates(ctx context.Context, in *struct {
 	return api.Answer(api.ListOf(rest[:min(in.PageSize, len(rest))], int64(len(found)), newBankCandidateBody)), nil
 }
 
-type bankPartRequest struct {
-	PledgeID string       `json:"pledge_id" minLength:"1" maxLength:"64"`
-	Amount   quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
-	Source   model.Source `json:"source,omitempty" maxLength:"24" doc:"the funding source that the amount counts towards, for a pledge with several sources"`
-}
-
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
 	IDPath
 	Body struct {
 		Rows []struct {
-			Sheet    string            `json:"sheet,omitempty" maxLength:"100" doc:"the name of the worksheet; required if several worksheets have a row with this number"`
-			Row      int               `json:"row" minimum:"1" maximum:"2000000"`
-			PledgeID string            `json:"pledge_id,omitempty" minLength:"1" maxLength:"64" doc:"the id of the pledge that receives the row's whole open amount (open_fen)"`
-			Parts    []bankPartRequest `json:"parts,omitempty" maxItems:"100" doc:"divides the row among pledges, instead of pledge_id; the amounts must add up to open_fen, and all parts are entered or none"`
-			Source   model.Source      `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
+			Sheet    string       `json:"sheet,omitempty" maxLength:"100" doc:"the name of the worksheet; required if several worksheets have a row with this number"`
+			Row      int          `json:"row" minimum:"1" maximum:"2000000"`
+			PledgeID string       `json:"pledge_id,omitempty" minLength:"1" maxLength:"64" doc:"the id of the pledge that receives the row's whole open amount (open_fen)"`
+			Parts    []bank.Part  `json:"parts,omitempty" maxItems:"100" doc:"divides the row among pledges, instead of pledge_id; the amounts must add up to open_fen, and all parts are entered or none"`
+			Source   model.Source `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
 
 			AboveShare bool `json:"above_share,omitempty" doc:"allows any amount of cash for a home's lift share; the excess is owed back to the home"`
 		} `json:"rows" minItems:"1" maxItems:"200"`
@@ -240,8 +233,9 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 			choice.Parts = []bank.Part{{Field: field, PledgeID: r.PledgeID, Source: r.Source}}
 		}
 		for j, part := range r.Parts {
-			choice.Parts = append(choice.Parts, bank.Part{Field: fmt.Sprintf("%s.parts[%d]", field, j),
-				PledgeID: part.PledgeID, Amount: part.Amount, Source: cmp.Or(part.Source, r.Source)})
+			part.Field = fmt.Sprintf("%s.parts[%d]", field, j)
+			part.Source = cmp.Or(part.Source, r.Source)
+			choice.Parts = append(choice.Parts, part)
 		}
 		choices = append(choices, choice)
 	}

@@ -115,7 +115,7 @@ func (h *handlers) receiveForHome(ctx context.Context, c *model.Collection, in *
 	EntryRequest
 	PropertyID string `path:"property_id"`
 }) (*api.Body[voucherBody], error) {
-	v, err := h.Collections.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.toEntry())
+	v, err := h.Collections.ReceiveForHome(ctx, api.Caller(ctx), c, in.PropertyID, in.Body.Entry)
 	if err != nil {
 		return nil, err
 	}

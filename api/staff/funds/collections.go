@@ -35,14 +35,14 @@ func (h *handlers) registerCollections(a *api.API) {
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/cancel",
 		"cancel a collection; the remaining money is to be refunded"), h.endCollection(model.CollectionCancelled))
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/reopen", "reopen an ended collection, before the first refund"),
-		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+		func(ctx context.Context, c *model.Collection, in *staff.ReasonBody) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen,
 				h.Collections.ReopenCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/extend", "move the due date of a running collection"),
 		h.extendCollection)
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/continue", "let a collection go on after a project was stopped"),
-		func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+		func(ctx context.Context, c *model.Collection, in *staff.ReasonBody) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen,
 				h.Collections.ContinueCollection(ctx, api.Caller(ctx), c, in.Body.Reason))
 		})
@@ -108,8 +108,8 @@ func (h *handlers) editCollection(ctx context.Context, c *model.Collection, in *
 }
 
 func (h *handlers) endCollection(stage model.CollectionStage) func(context.Context, *model.Collection,
-	*reasonRequest) (*collectionAnswer, error) {
-	return func(ctx context.Context, c *model.Collection, in *reasonRequest) (*collectionAnswer, error) {
+	*staff.ReasonBody) (*collectionAnswer, error) {
+	return func(ctx context.Context, c *model.Collection, in *staff.ReasonBody) (*collectionAnswer, error) {
 		return answerWithStage(c, stage, h.Collections.EndCollection(ctx, api.Caller(ctx), c, stage, in.Body.Reason))
 	}
 }

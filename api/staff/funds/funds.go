@@ -175,25 +175,15 @@ type balanceBody struct {
 	AsOf    quantity.Date `json:"as_of,omitempty" format:"date"`
 }
 
-type homeBalanceBody struct {
-	PropertyID string        `json:"property_id"`
-	Label      string        `json:"label"`
-	Balance    *quantity.Fen `json:"balance_fen" nullable:"true" doc:"the home's maintenance fund balance; null if no balance is recorded"`
-	AsOf       quantity.Date `json:"as_of,omitempty" format:"date"`
-}
-
 func (h *handlers) listBalances(ctx context.Context, in *struct {
 	api.Page
 	PurposeQuery
-}) (*api.Body[api.List[homeBalanceBody]], error) {
+}) (*api.Body[api.List[funds.HomeBalance]], error) {
 	p, err := h.findPurpose(ctx, in.PurposeQuery)
 	if err != nil {
 		return nil, err
 	}
-	rows, total, err := h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize)
-	return api.ConvertPage(rows, total, err, func(b funds.HomeBalance) homeBalanceBody {
-		return homeBalanceBody(b)
-	})
+	return api.AnswerPage(h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize))
 }
 
 func (h *handlers) showBalance(ctx context.Context, in *IDPath) (*api.Body[balanceBody], error) {

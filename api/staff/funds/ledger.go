@@ -32,16 +32,9 @@ func (h *handlers) registerVouchers(a *api.API) {
 		{"reverse", "enter the reversal of a booked voucher; another person books it", h.Funds.Reverse},
 	} {
 		api.HandleOn(a, h.onVoucher(staff.PostRoute("/receipts/{id}/"+r.verb, fundsTag, r.name, model.CheckFunds)),
-			func(ctx context.Context, v *model.Voucher, in *reasonRequest) (*api.Body[voucherBody], error) {
+			func(ctx context.Context, v *model.Voucher, in *staff.ReasonBody) (*api.Body[voucherBody], error) {
 				return answerWithVoucher(r.do(ctx, api.Caller(ctx), v, in.Body.Reason))
 			})
-	}
-}
-
-type reasonRequest struct {
-	ID   string `path:"id"`
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
 }
 
@@ -98,30 +91,12 @@ func answerWithVoucher(v *model.Voucher, err error) (*api.Body[voucherBody], err
 
 type entryRequest struct {
 	IDPath
-	Body struct {
-		Source    model.Source  `json:"source,omitempty" maxLength:"24" doc:"the source of the money, for a pledge that has several sources"`
-		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
-		OnDate    quantity.Date `json:"received_on" format:"date" doc:"the date on which the money was received or paid"`
-		Reference string        `json:"reference,omitempty" maxLength:"64" doc:"the number of the bank slip; unique among a pledge's receipts, or refunds, of one source that are not rejected. If omitted, the server numbers the voucher, and only an Idempotency-Key identifies a retry"`
-		Replaces  string        `json:"replaces_id,omitempty" maxLength:"64" doc:"the id of an unchecked voucher in the same ledger that this one replaces; that voucher is rejected in the same transaction"`
-		Note      string        `json:"note,omitempty" maxLength:"200"`
-		Files     []string      `json:"file_ids,omitempty" maxItems:"20"`
-
-		AboveShare bool `json:"above_share,omitempty" doc:"for a receipt: allows any amount of cash for a home's lift share; the excess is owed back to the home"`
-	}
-}
-
-func (in *entryRequest) toEntry() funds.Entry {
-	b := in.Body
-	return funds.Entry{
-		Source: b.Source, Amount: b.Amount, OnDate: b.OnDate,
-		Reference: b.Reference, Note: b.Note, Files: b.Files, Replaces: b.Replaces, AboveShare: b.AboveShare,
-	}
+	Body struct{ funds.Entry }
 }
 
 func (h *handlers) enterReceipt(ctx context.Context, pledge *model.Pledge,
 	in *entryRequest) (*api.Body[voucherBody], error) {
-	v, err := h.Funds.Receive(ctx, api.Caller(ctx), pledge, in.toEntry())
+	v, err := h.Funds.Receive(ctx, api.Caller(ctx), pledge, in.Body.Entry)
 	if err != nil {
 		return nil, err
 	}
@@ -130,7 +105,7 @@ func (h *handlers) enterReceipt(ctx context.Context, pledge *model.Pledge,
 
 func (h *handlers) enterRefund(ctx context.Context, pledge *model.Pledge,
 	in *entryRequest) (*api.Body[voucherBody], error) {
-	return answerWithVoucher(h.Funds.Refund(ctx, api.Caller(ctx), pledge, in.toEntry()))
+	return answerWithVoucher(h.Funds.Refund(ctx, api.Caller(ctx), pledge, in.Body.Entry))
 }
 
 func (h *handlers) enterExpense(ctx context.Context, in *struct {

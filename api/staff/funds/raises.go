@@ -26,12 +26,12 @@ func (h *handlers) registerRaises(a *api.API) {
 		return answerWithRaise(h.Funds.CheckRaise(ctx, api.Caller(ctx), in.ID))
 	})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "reject a refill that does not match its paper",
-		model.CheckFunds)), func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
+		model.CheckFunds)), func(ctx context.Context, in *staff.ReasonBody) (*api.Body[RaiseBody], error) {
 		return answerWithRaise(h.Funds.RejectRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 	})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reverse", fundsTag,
 		"enter the reversal of a booked refill; another person books it", model.CheckFunds)),
-		func(ctx context.Context, in *reasonRequest) (*api.Body[RaiseBody], error) {
+		func(ctx context.Context, in *staff.ReasonBody) (*api.Body[RaiseBody], error) {
 			return answerWithRaise(h.Funds.ReverseRaise(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 		})
 }

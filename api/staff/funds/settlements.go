@@ -213,7 +213,7 @@ func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *s
 		settlement.Answer{Declines: true, SettlementID: b.SettlementID, Part: b.Part, SignedOn: b.SignedOn, Scans: b.Files})
 }
 
-func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *reasonRequest) (*api.Nothing, error) {
+func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *staff.ReasonBody) (*api.Nothing, error) {
 	return nil, h.Settlements.RevokeTopUp(ctx, api.Caller(ctx), pledge, in.Body.Reason)
 }
 

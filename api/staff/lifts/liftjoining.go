@@ -20,36 +20,20 @@ func (h *handlers) registerJoining(a *api.API) {
 		"propose a revision that cancels a buy-in which is not fully signed", model.PlanLifts)), h.cancelJoining)
 }
 
-type buyInBody struct {
-	PropertyID string       `json:"property_id"`
-	Label      string       `json:"label"`
-	Pays       quantity.Fen `json:"pays_fen"`
-	Back       quantity.Fen `json:"back_fen"`
-}
-
 func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
 	LiftPath
 	PropertyIDs []string `query:"property_ids" maxItems:"200" doc:"the ids of the homes that would join; they must not yet take part in the lift"`
 	Price       int64    `query:"price_fen" minimum:"0" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan"`
-}) (*api.Body[api.List[buyInBody]], error) {
-	moves, err := h.Lifts.QuoteBuyIn(ctx, plan, lifts.Newcomers{PropertyIDs: in.PropertyIDs,
-		Price: quantity.Fen(in.Price)})
-	return api.ConvertAll(moves, err, func(j lifts.JoiningEffect) buyInBody {
-		return buyInBody{PropertyID: j.Share.PropertyID, Label: j.Share.Label, Pays: j.Pays, Back: j.Back}
-	})
-}
-
-type joinLiftRequest struct {
-	PropertyIDs []string     `json:"property_ids" minItems:"1" maxItems:"200"`
-	Price       quantity.Fen `json:"price_fen,omitempty" minimum:"1" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan; the paying homes must sign it unless judgment is given"`
-	Judgment    string       `json:"judgment,omitempty" maxLength:"100" doc:"the court and case number of a judgment that sets the price in place of the paying homes' consent; printed on the agreement"`
+}) (*api.Body[api.List[lifts.JoiningEffect]], error) {
+	newcomers := lifts.Newcomers{PropertyIDs: in.PropertyIDs, Price: quantity.Fen(in.Price)}
+	return api.AnswerAll(h.Lifts.QuoteBuyIn(ctx, plan, newcomers))
 }
 
 func (h *handlers) join(ctx context.Context, in *struct {
 	LiftPath
-	Body joinLiftRequest
+	Body lifts.Newcomers
 }) (*api.Body[OfficeLiftBody], error) {
-	p, err := h.Lifts.Join(ctx, api.Caller(ctx), in.ID, lifts.Newcomers(in.Body))
+	p, err := h.Lifts.Join(ctx, api.Caller(ctx), in.ID, in.Body)
 	return h.officeLift(ctx, p, err)
 }
 

@@ -26,7 +26,7 @@ type liftPageBody struct {
 	Plan      OfficeLiftBody                  `json:"plan"`
 	Agreement liftbody.LiftStateBody          `json:"agreement"`
 	Steps     api.List[liftbody.LiftStepBody] `json:"steps"`
-	Hearings  api.List[hearingBody]           `json:"hearings"`
+	Hearings  api.List[lifts.RecordedHearing] `json:"hearings"`
 	Variants  api.List[OfficeLiftBody]        `json:"variants" doc:"all open lift plans of the stairwell"`
 	Scans     map[string][]string             `json:"scans" doc:"the file ids of the scanned paper signatures on all variants, keyed by signature id"`
 
@@ -82,7 +82,8 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *LiftPath)
 	body := liftPageBody{
 		Way: way.Body, OutsideRecords: outsidebody.List(own.ListRecords()),
 		Plan: plan.Body, Agreement: liftbody.LiftState(own),
-		Steps: api.AllOf(steps, liftbody.LiftStep), Hearings: api.AllOf(hearings, newHearingBody),
+		Steps:    api.AllOf(steps, liftbody.LiftStep),
+		Hearings: api.List[lifts.RecordedHearing]{Items: hearings, Total: int64(len(hearings))},
 		Variants: api.List[OfficeLiftBody]{Total: int64(len(w.Variants))}, Changes: map[string][]registry.OutdatedHome{},
 	}
 	for _, v := range w.Variants { // There are only a few.

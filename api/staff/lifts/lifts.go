@@ -220,12 +220,7 @@ func (h *handlers) reviseLift(ctx context.Context, in *struct {
 	return h.officeLift(ctx, p, err)
 }
 
-func (h *handlers) withdrawLift(ctx context.Context, in *struct {
-	LiftPath
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
-	}
-}) (*api.Nothing, error) {
+func (h *handlers) withdrawLift(ctx context.Context, in *staff.ReasonBody) (*api.Nothing, error) {
 	return nil, h.Lifts.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 }
 
@@ -238,20 +233,6 @@ func (h *handlers) linkMotion(ctx context.Context, in *struct {
 	return nil, h.Lifts.LinkMotion(ctx, api.Caller(ctx), in.ID, in.Body.MotionID)
 }
 
-type hearingBody struct {
-	ID         string        `json:"id"`
-	Version    int           `json:"version"`
-	PropertyID string        `json:"property_id,omitempty"`
-	Label      string        `json:"label,omitempty"`
-	Text       string        `json:"text"`
-	HeardOn    quantity.Date `json:"heard_on" format:"date"`
-}
-
-func newHearingBody(h lifts.RecordedHearing) hearingBody {
-	return hearingBody{ID: h.ID, Version: h.Version, PropertyID: h.PropertyID, Label: h.Label, Text: h.Said,
-		HeardOn: h.HeardOn}
-}
-
 func (h *handlers) hearLift(ctx context.Context, in *struct {
 	LiftPath
 	Body struct {
@@ -259,35 +240,19 @@ func (h *handlers) hearLift(ctx context.Context, in *struct {
 		Text       string        `json:"text" minLength:"1" maxLength:"2000"`
 		HeardOn    quantity.Date `json:"heard_on" format:"date"`
 	}
-}) (*api.Body[hearingBody], error) {
+}) (*api.Body[lifts.RecordedHearing], error) {
 	row, err := h.Lifts.RecordHearing(ctx, api.Caller(ctx), in.ID,
 		model.LiftHearing{PropertyID: in.Body.PropertyID, HeardOn: in.Body.HeardOn}, in.Body.Text)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(newHearingBody(lifts.RecordedHearing{LiftHearing: *row, Said: in.Body.Text})), nil
-}
-
-type campaignListBody struct {
-	ID        string    `json:"id"`
-	UnitID    string    `json:"unit_id"`
-	Unit      string    `json:"unit"`
-	StartedAt time.Time `json:"started_at"`
-	Homes     int64     `json:"homes"`
-	Answers   int64     `json:"answers"`
-	Want      int64     `json:"want"`
-	Plans     int64     `json:"plans"`
+	return api.Answer(lifts.RecordedHearing{ID: row.ID, Version: row.Version, PropertyID: row.PropertyID,
+		Text: in.Body.Text, HeardOn: row.HeardOn}), nil
 }
 
 func (h *handlers) listCampaigns(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[campaignListBody]], error) {
-	rows, total, err := h.Lifts.Campaigns(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	return api.ConvertPage(rows, total, err, func(c lifts.Campaign) campaignListBody {
-		return campaignListBody{
-			ID: c.ID, UnitID: c.UnitID, Unit: c.UnitLabel, StartedAt: c.StartedAt, Homes: c.Homes, Answers: c.Answers,
-			Want: c.Want, Plans: c.Plans,
-		}
-	})
+	in *struct{ api.Page }) (*api.Body[api.List[lifts.Campaign]], error) {
+	return api.AnswerPage(h.Lifts.Campaigns(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
 }
 
 type officeIntentsBody struct {

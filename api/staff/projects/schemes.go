@@ -145,12 +145,7 @@ func (h *handlers) publishScheme(ctx context.Context, in *struct {
 	return h.answerWithPublicity(ctx, v, err)
 }
 
-func (h *handlers) withdrawScheme(ctx context.Context, in *struct {
-	SchemePath
-	Body struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
-	}
-}) (*api.Nothing, error) {
+func (h *handlers) withdrawScheme(ctx context.Context, in *staff.ReasonBody) (*api.Nothing, error) {
 	return nil, h.Schemes.Withdraw(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
 }
 

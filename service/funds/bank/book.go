@@ -34,12 +34,14 @@ type Choice struct {
 	AboveShare bool // the clerk confirms cash that exceeds what is open of a lift share
 }
 
-// Part is the portion of a bank statement row that is assigned to one pledge.
+// Part is the portion of a bank statement row that is assigned to one pledge. An Amount of 0 means all of the row's
+// amount that no receipt covers yet. If Source is empty, the pledge's only source or the source that the amount fills
+// is used.
 type Part struct {
-	Field    string // the part's path in the request body, for error messages
-	PledgeID string
-	Amount   quantity.Fen // 0 means all of the row's amount that no receipt covers yet
-	Source   model.Source // if empty, the pledge's only source or the source that the amount fills is used
+	Field    string       `json:"-"` // the part's path in the request body, for error messages
+	PledgeID string       `json:"pledge_id" minLength:"1" maxLength:"64"`
+	Amount   quantity.Fen `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
+	Source   model.Source `json:"source,omitempty" maxLength:"24" doc:"the funding source that the amount counts towards, for a pledge with several sources"`
 }
 
 // Entered is the result of entering bank statement rows: the receipts created and the rows rejected.
