@@ -6,6 +6,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/collection"
 )
@@ -36,9 +37,7 @@ func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollec
 	}
 	body := ownCollectionBody{CollectionHead: fundbody.NewCollectionHead(v), Received: v.Progress.Received,
 		Progress: v.DescribePublicProgress(), ReadOnly: own.ReadOnlyIDs}
-	for i := range v.Homes {
-		body.Homes = append(body.Homes, fundbody.NewAskedHomeBody(&v.Homes[i]))
-	}
+	body.Homes = slicex.Map(v.Homes, fundbody.NewAskedHomeBody)
 	return api.Answer(body), nil
 }
 

@@ -90,7 +90,8 @@ func (h *handlers) pledgeEstate(ctx context.Context, in *struct {
 
 func (h *handlers) myPledges(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[fundbody.PledgeBody]], error) {
-	return fundbody.Pledges(h.Funds.PledgesOfResident(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
+	rows, total, err := h.Funds.PledgesOfResident(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	return api.ConvertPage(rows, total, err, fundbody.Pledge)
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,

@@ -39,16 +39,10 @@ func (h *handlers) registerLifts(a *api.API) {
 		h.transcribeAgreement)
 	sign := api.On(putRoute("/lift-plans/{id}/agreement/{property_id}", tag,
 		"sign the cost agreement on this version"), h.tieToPlanHome)
-	api.HandleOn(a, sign, func(ctx context.Context, tie *registry.BoundHome,
-		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
-		return h.signLift(ctx, tie, model.LiftAgreement, in)
-	})
+	api.HandleOn(a, sign, h.signLift(model.LiftAgreement))
 	consent := api.On(putRoute("/lift-plans/{id}/consent/{property_id}", tag,
 		"consent to the lift occupying part of one's property"), h.tieToPlanHome)
-	api.HandleOn(a, consent, func(ctx context.Context, tie *registry.BoundHome,
-		in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
-		return h.signLift(ctx, tie, model.LiftConsent, in)
-	})
+	api.HandleOn(a, consent, h.signLift(model.LiftConsent))
 }
 
 func (h *handlers) inUnit(r api.Route) api.RouteOn[[]registry.BoundHome] {
@@ -305,7 +299,7 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 	}
 	if own := state.Home(tie.PropertyID); own != nil {
 		body.Occupied = own.Share.Occupied
-		body.Agreement, body.Consent = signatureOrNil(own.Agreement), signatureOrNil(own.Consent)
+		body.Agreement, body.Consent = liftbody.LiftSignature(own.Agreement), liftbody.LiftSignature(own.Consent)
 		body.Refused = own.Refuses(model.LiftAgreement)
 		body.PaperWaiting = own.AwaitsCheck(model.LiftAgreement)
 	}
@@ -324,14 +318,6 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 		return e.PlanID != p.ID || e.PropertyID != tie.PropertyID
 	})
 	return api.Answer(body), nil
-}
-
-func signatureOrNil(row *model.LiftSignature) *liftbody.LiftSignatureBody {
-	if row == nil {
-		return nil
-	}
-	signature := liftbody.LiftSignature(row)
-	return &signature
 }
 
 // addOtherHomes adds the caller's other verified homes in the stairwell, and the telephone number of the community or,
@@ -370,13 +356,17 @@ type signRequest struct {
 	}
 }
 
-func (h *handlers) signLift(ctx context.Context, tie *registry.BoundHome, kind model.LiftPaper,
-	in *signRequest) (*api.Body[liftbody.LiftSignatureBody], error) {
-	row, err := h.Lifts.Sign(ctx, api.Caller(ctx), in.ID, tie, lifts.Declaration{
-		PropertyID: in.PropertyID, Version: in.Body.Version, Kind: kind, Accept: in.Body.Accept,
-	})
-	if err != nil {
-		return nil, err
+type signatureAnswer = api.Body[liftbody.LiftSignatureBody]
+
+func (h *handlers) signLift(kind model.LiftPaper) func(context.Context, *registry.BoundHome,
+	*signRequest) (*signatureAnswer, error) {
+	return func(ctx context.Context, tie *registry.BoundHome, in *signRequest) (*signatureAnswer, error) {
+		row, err := h.Lifts.Sign(ctx, api.Caller(ctx), in.ID, tie, lifts.Declaration{
+			PropertyID: in.PropertyID, Version: in.Body.Version, Kind: kind, Accept: in.Body.Accept,
+		})
+		if err != nil {
+			return nil, err
+		}
+		return api.Answer(*liftbody.LiftSignature(row)), nil
 	}
-	return api.Answer(liftbody.LiftSignature(row)), nil
 }

@@ -83,8 +83,5 @@ func (h *handlers) schemeSuggestions(ctx context.Context,
 	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	caller := api.Caller(ctx)
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, caller.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, schemebody.SchemeSuggestion(caller))), nil
+	return api.ConvertAll(rows, err, schemebody.SchemeSuggestion(caller))
 }

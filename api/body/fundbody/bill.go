@@ -1,6 +1,8 @@
 package fundbody
 
 import (
+	"slices"
+
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -41,10 +43,7 @@ func NewBillBody(p *funds.PledgeView) *BillBody {
 	if !bill.IsTopUp { // The due date of the shares does not apply to a settlement's top-up.
 		bill.PayBy = p.DueOn
 	}
-	for _, part := range p.Parts {
-		if part.Source == model.HousingFund {
-			bill.WantsHousingFund = true
-		}
-	}
+	isHousingFund := func(part model.PledgePart) bool { return part.Source == model.HousingFund }
+	bill.WantsHousingFund = slices.ContainsFunc(p.Parts, isHousingFund)
 	return bill
 }

@@ -122,7 +122,7 @@ type AskedHomeBody struct {
 }
 
 // NewAskedHomeBody converts one home's line in a fund-raising collection (筹资) to its response body.
-func NewAskedHomeBody(h *dues.AskedHome) AskedHomeBody {
+func NewAskedHomeBody(h dues.AskedHome) AskedHomeBody {
 	body := AskedHomeBody{
 		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
 		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,

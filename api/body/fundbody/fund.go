@@ -30,11 +30,9 @@ type SourceBody struct {
 // Parts converts the amounts in a request to the model's PledgePart values. Each is the amount that a pledge (认缴)
 // promises from one funding source.
 func Parts(in []SourceBody) []model.PledgePart {
-	out := make([]model.PledgePart, 0, len(in))
-	for _, b := range in {
-		out = append(out, model.PledgePart{Source: b.Source, Amount: b.Amount})
-	}
-	return out
+	return slicex.Map(in, func(b SourceBody) model.PledgePart {
+		return model.PledgePart{Source: b.Source, Amount: b.Amount}
+	})
 }
 
 // OnlyIfBody holds the conditions of a conditional pledge.
@@ -121,7 +119,7 @@ type PartBody struct {
 }
 
 // Pledge converts a pledge to its response body.
-func Pledge(p *funds.PledgeView) PledgeBody {
+func Pledge(p funds.PledgeView) PledgeBody {
 	st := p.Standing
 	claim, due := p.OpenRefund()
 	b := PledgeBody{
@@ -136,7 +134,7 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
 		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
 		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
-		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(p),
+		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(&p),
 	}
 	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
 	if p.IsUnpriced() { // An offer without a price has nothing to pay.
@@ -153,20 +151,12 @@ func Pledge(p *funds.PledgeView) PledgeBody {
 	return b
 }
 
-// Pledges converts a page of pledges to a list response, or returns err if it is not nil.
-func Pledges(rows []funds.PledgeView, total int64, err error) (*api.Body[api.List[PledgeBody]], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.ListOf(rows, total, func(p funds.PledgeView) PledgeBody { return Pledge(&p) })), nil
-}
-
 // AnswerWithPledge converts a service's pledge to a response, or returns err if it is not nil.
 func AnswerWithPledge(p *funds.PledgeView, err error) (*api.Body[PledgeBody], error) {
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(Pledge(p)), nil
+	return api.Answer(Pledge(*p)), nil
 }
 
 // OverviewBody holds the totals pledged, received, refunded and spent for an estate or lift.

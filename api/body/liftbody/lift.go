@@ -10,6 +10,8 @@ import (
 
 	"gongdi/api"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -93,9 +95,7 @@ func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 	if t.Sharing, err = b.Sharing.Sharing("body.sharing"); err != nil {
 		return t, err
 	}
-	for _, item := range b.Items {
-		t.Items = append(t.Items, model.CostItem{Name: item.Name, Fen: item.Fen})
-	}
+	t.Items = slicex.Map(b.Items, func(item LiftItemBody) model.CostItem { return model.CostItem(item) })
 	for _, h := range b.Households {
 		t.Households = append(t.Households, model.LiftHousehold{
 			PropertyID: h.PropertyID, Out: h.Joins != nil && !*h.Joins, Coefficient: h.Coefficient, Fixed: h.Fixed,
@@ -172,20 +172,13 @@ func byFloor(in map[string]int64, most int64, at string) (map[int]int64, error) 
 		floor, err := strconv.Atoi(key)
 		switch {
 		case err != nil || strconv.Itoa(floor) != key || floor < -99 || floor > 999:
-			return nil, fault.InvalidField(at+clipKey(key), "楼层应为整数")
+			return nil, fault.InvalidField(at+store.Truncate(key, 20), "楼层应为整数")
 		case in[key] < 0 || in[key] > most:
 			return nil, fault.InvalidField(at+key, "数值应在 0 到 "+strconv.FormatInt(most, 10)+" 之间")
 		}
 		out[floor] = in[key]
 	}
 	return out, nil
-}
-
-func clipKey(key string) string {
-	if runes := []rune(key); len(runes) > 20 {
-		return string(runes[:20])
-	}
-	return key
 }
 
 // LiftPlanBody is one version of a lift plan (加装电梯方案), with its terms and each home's share.
@@ -224,7 +217,7 @@ type LiftWarningBody struct {
 // LiftWarnings returns a warning for each home's fixed amount or own coefficient in the terms t that has no effect. The
 // terms are the lift plan's current or proposed ones.
 func LiftWarnings(p *lifts.Plan, t *model.LiftTerms) []LiftWarningBody {
-	return api.AllOf(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) }).Items
+	return slicex.Map(p.WarnOfTerms(t), func(w lifts.TermWarning) LiftWarningBody { return LiftWarningBody(w) })
 }
 
 // LiftRevisionBody is a proposed new version of a lift plan (待审核的修改), with the signatures, vote and payments that it
@@ -288,17 +281,13 @@ type LiftShareBody struct {
 
 // LiftPlan converts a lift plan to its response body.
 func LiftPlan(p *lifts.Plan) LiftPlanBody {
-	b := LiftPlanBody{
+	return LiftPlanBody{
 		ID: p.Plan.ID, UnitID: p.Plan.UnitID, Unit: p.Plan.UnitLabel, Version: p.As.Version, Status: p.Plan.Stage,
 		EstateID: p.Plan.EstateID, LiftTermsBody: liftTerms(&p.As), SubsidyFen: p.As.Subsidy, ToShare: p.As.ToShare,
-		Shares:   make([]LiftShareBody, 0, len(p.Shares)),
+		Shares:   slicex.Map(p.Shares, LiftShare),
 		MotionID: p.As.MotionID, Reason: p.As.Reason, Digest: p.As.Digest, CreatedAt: p.As.CreatedAt,
 		SignedTitle: p.As.SignedTitle, CorrectedAt: p.As.CorrectedAt, Warnings: LiftWarnings(p, &p.As.Terms),
 	}
-	for _, s := range p.Shares {
-		b.Shares = append(b.Shares, LiftShare(s))
-	}
-	return b
 }
 
 // LiftShare converts one home's share of a lift's cost to its response body.
@@ -321,12 +310,9 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses, DrawingIDs: t.DrawingIDs,
 	}
 	if t.Works != (model.LiftWorks{}) {
-		works := LiftWorksBody(t.Works)
-		b.Works = &works
+		b.Works = new(LiftWorksBody(t.Works))
 	}
-	for _, item := range v.Items() {
-		b.Items = append(b.Items, LiftItemBody{Name: item.Name, Fen: item.Fen})
-	}
+	b.Items = slicex.Map(v.Items(), func(item model.CostItem) LiftItemBody { return LiftItemBody(item) })
 	for _, h := range t.Households {
 		joins := !h.Out
 		b.Households = append(b.Households, LiftHouseholdBody{
@@ -337,8 +323,7 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 	if t.Running.IsKnown() {
 		b.Running = &LiftRunningBody{Yearly: t.Running.Yearly}
 		if t.Running.Sharing.Mode != "" {
-			sharing := SharingOf(t.Running.Sharing)
-			b.Running.Sharing = &sharing
+			b.Running.Sharing = new(SharingOf(t.Running.Sharing))
 		}
 	}
 	return b

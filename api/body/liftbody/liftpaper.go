@@ -33,9 +33,13 @@ type LiftReceiptBody struct {
 	Signature string `json:"signature" doc:"the digital signature of text: SM2 with SM3, DER-encoded, in base64"`
 }
 
-// LiftSignature converts a home's signature on a lift plan to its response body, including the receipt.
-func LiftSignature(s *model.LiftSignature) LiftSignatureBody {
-	b := LiftSignatureBody{
+// LiftSignature converts a home's signature on a lift plan to its response body, including the receipt. It returns nil
+// if s is nil.
+func LiftSignature(s *model.LiftSignature) *LiftSignatureBody {
+	if s == nil {
+		return nil
+	}
+	b := &LiftSignatureBody{
 		ID: s.ID, PropertyID: s.PropertyID, Version: s.Version, Accept: s.Accept, Status: "signed", Channel: s.Channel,
 		Kind: s.Kind, SignedOn: s.SignedOn, At: s.At, IsOutside: s.IsOutside,
 	}
@@ -112,10 +116,9 @@ func LiftState(s *lifts.State) LiftStateBody {
 }
 
 func signatureOf(s *model.LiftSignature) *LiftSignatureBody {
-	if s == nil {
-		return nil
-	}
 	b := LiftSignature(s)
-	b.Receipt = nil // A receipt is for the signing home, so the list of all homes omits it.
-	return &b
+	if b != nil {
+		b.Receipt = nil // A receipt is for the signing home, so the list of all homes omits it.
+	}
+	return b
 }

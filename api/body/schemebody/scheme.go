@@ -168,14 +168,11 @@ func (in SchemeVersions) Compare(ctx context.Context, row *model.Scheme,
 	if err != nil || to < 2 {
 		return nil, fault.ErrNotFound
 	}
-	if in.From == 0 {
-		in.From = to - 1
-	}
 	after, err := read(ctx, row, to)
 	if err != nil {
 		return nil, err
 	}
-	before, err := read(ctx, row, in.From)
+	before, err := read(ctx, row, cmp.Or(in.From, to-1))
 	if err != nil {
 		return nil, err
 	}
@@ -192,9 +189,7 @@ func newSchemeBody(v *schemes.Version, latest int) SchemeBody {
 
 		Estimate: v.As.Estimate, Found: v.As.Funds, Gap: max(0, v.As.Estimate-v.As.Funds),
 	}
-	for i := range v.Lines {
-		b.Contents = append(b.Contents, schemeLine(&v.Lines[i]))
-	}
+	b.Contents = slicex.Map(v.Lines, schemeLine)
 	for _, m := range v.Funds {
 		b.Funds = append(b.Funds, SchemeFundBody{Source: m.Source, Content: m.Content, Amount: m.Amount,
 			Ground: m.Ground, Note: m.Note})
@@ -204,9 +199,11 @@ func newSchemeBody(v *schemes.Version, latest int) SchemeBody {
 		b.ResidentsPart = &SchemeResidentsPart{Amount: money.Residents, Homes: money.Homes, PerHome: perHome,
 			Words: money.DescribeResidents()}
 	}
-	b.Drawings = slicex.Map(v.As.Drawings, func(d model.SchemeDrawing) SchemeDrawingBody { return SchemeDrawingBody(d) })
+	b.Drawings = slicex.Map(v.As.Drawings, newDrawingBody)
 	return b
 }
+
+func newDrawingBody(d model.SchemeDrawing) SchemeDrawingBody { return SchemeDrawingBody(d) }
 
 func schemeWarning(w *schemes.Warning) SchemeWarningBody {
 	b := SchemeWarningBody{Code: "comfort_before_safety", Message: w.Words(), Early: w.Early}
@@ -223,7 +220,7 @@ func schemeText(v *model.SchemeVersion) SchemeText {
 		StartsOn: v.StartsOn, EndsOn: v.EndsOn}
 }
 
-func schemeLine(l *model.SchemeLine) SchemeLineBody {
+func schemeLine(l model.SchemeLine) SchemeLineBody {
 	return SchemeLineBody{
 		Code: l.Code, Name: l.Name, Part: l.Part, Class: l.ClassCode, ClassName: l.ClassName, Unit: l.Unit,
 		State:    l.State,
@@ -337,12 +334,12 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 		if c.Before == nil {
 			change.Change = "added"
 		} else {
-			change.Before = api.Some(schemeLine(c.Before))
+			change.Before = api.Some(schemeLine(*c.Before))
 		}
 		if c.After == nil {
 			change.Change = "removed"
 		} else {
-			change.After = api.Some(schemeLine(c.After))
+			change.After = api.Some(schemeLine(*c.After))
 		}
 		b.Contents = append(b.Contents, change)
 	}
@@ -352,16 +349,9 @@ func SchemeDiff(d schemes.Difference) SchemeDiffBody {
 
 // drawingsMissingFrom returns the drawings that are in the first scheme version but not in the other.
 func drawingsMissingFrom(of, other *schemes.Version) []SchemeDrawingBody {
-	there, out := map[string]bool{}, []SchemeDrawingBody{}
-	for _, d := range other.As.Drawings {
-		there[d.FileID] = true
-	}
-	for _, d := range of.As.Drawings {
-		if !there[d.FileID] {
-			out = append(out, SchemeDrawingBody(d))
-		}
-	}
-	return out
+	there := slicex.ToMap(other.As.Drawings, func(d model.SchemeDrawing) (string, bool) { return d.FileID, true })
+	missing := slicex.Filter(of.As.Drawings, func(d model.SchemeDrawing) bool { return !there[d.FileID] })
+	return slicex.Map(missing, newDrawingBody)
 }
 
 // SchemeSuggestionBody is a suggestion on a scheme, with the version that it was made on and the version that adopted

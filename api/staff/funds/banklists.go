@@ -137,7 +137,7 @@ func bankListOf(l *bank.List) bankListBody {
 	b := bankListBody{
 		ID: l.List.ID, Rows: l.Counts.Rows, Valid: l.Counts.Rows, Known: l.Counts.Known, Outgoing: l.Counts.Outgoing,
 		Entered: l.Counts.Entered, Total: l.Counts.Rows,
-		Items: make([]bankRowBody, 0, len(l.Rows)),
+		Items: slicex.Map(l.Rows, bankRowOf),
 	}
 	for _, f := range l.Findings {
 		if f.Warning {
@@ -146,13 +146,10 @@ func bankListOf(l *bank.List) bankListBody {
 			b.Errors, b.Rows = append(b.Errors, f.Finding), b.Rows+1
 		}
 	}
-	for i := range l.Rows {
-		b.Items = append(b.Items, bankRowOf(&l.Rows[i]))
-	}
 	return b
 }
 
-func bankRowOf(r *bank.Row) bankRowBody {
+func bankRowOf(r bank.Row) bankRowBody {
 	m := &r.Movement
 	b := bankRowBody{
 		Sheet: r.Sheet, Row: r.Line, Status: "open", Known: r.Known, Direction: m.Direction, OnDate: m.OnDate,

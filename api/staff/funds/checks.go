@@ -29,10 +29,7 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 			b.Asked = &r.Asked
 			b.Warnings = append(b.Warnings, r.Warn(v)...)
 		}
-		if v.Stage != model.VoucherEntered {
-			continue
-		}
-		b.MayCheck = !api.Caller(ctx).IsAccount(v.EnteredBy)
+		b.MayCheck = v.Stage == model.VoucherEntered && !api.Caller(ctx).IsAccount(v.EnteredBy)
 	}
 	err = h.addTwins(ctx, bodies, vouchers)
 	for i := range bodies {

@@ -52,7 +52,7 @@ type collectionHomeBody struct {
 }
 
 func newCollectionHomeBody(h dues.AskedHome) collectionHomeBody {
-	body := collectionHomeBody{AskedHomeBody: fundbody.NewAskedHomeBody(&h), Building: h.Building, Unit: h.Unit,
+	body := collectionHomeBody{AskedHomeBody: fundbody.NewAskedHomeBody(h), Building: h.Building, Unit: h.Unit,
 		Room: h.Room, Floor: h.Floor, Reason: h.Reason, ToSeller: h.SellerKeeps}
 	if h.IsDeclineNoted() {
 		body.NotedBy = api.StaffOf(h.NotedBy)

@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
@@ -175,8 +176,6 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 		return nil, err
 	}
 	unasked, err := h.Collections.ListUnaskedHomes(ctx, v)
-	for i := range unasked {
-		body.Unasked = append(body.Unasked, fundbody.NewAskedHomeBody(&unasked[i]))
-	}
+	body.Unasked = slicex.Map(unasked, fundbody.NewAskedHomeBody)
 	return api.Answer(body), err
 }

@@ -6,6 +6,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -23,7 +24,7 @@ type openSource struct {
 }
 
 func newListedPledge(p funds.PledgeView) listedPledge {
-	return listedPledge{PledgeBody: fundbody.Pledge(&p)}
+	return listedPledge{PledgeBody: fundbody.Pledge(p)}
 }
 
 func answerWithPledges(rows []funds.PledgeView, total int64, err error) (*api.Body[api.List[listedPledge]], error) {
@@ -44,10 +45,7 @@ func (h *handlers) listPledgesAtDoor(ctx context.Context, of *funds.Purpose, doo
 	}
 	rest := rows[min(page.Offset(), len(rows)):]
 	list := api.ListOf(rest[:min(page.PageSize, len(rest))], int64(len(rows)), newListedPledge)
-	ids := make([]string, len(list.Items))
-	for i := range ids {
-		ids[i] = list.Items[i].ID
-	}
+	ids := slicex.Map(list.Items, func(p listedPledge) string { return p.ID })
 	receivables, err := h.Funds.ReadReceivables(ctx, ids)
 	for i := range list.Items {
 		p := &list.Items[i]

@@ -352,8 +352,5 @@ func (h *handlers) remindPledges(ctx context.Context, in *purposeRequest) (*api.
 		return nil, err
 	}
 	n, err := h.Funds.Remind(ctx, api.Caller(ctx), p)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), nil
+	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), err
 }

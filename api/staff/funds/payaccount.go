@@ -69,8 +69,7 @@ func (h *handlers) answerWithPayAccount(ctx context.Context, p *funds.Purpose) (
 	waiting, err := h.Funds.WaitingAccounts(ctx, api.Caller(ctx), p.ID)
 	out := payAccountBody{Account: fundbody.AccountOf(a), DueOn: a.DueOn}
 	for _, w := range waiting {
-		body := waitingAccountOf(w)
-		out.Waiting = &body
+		out.Waiting = new(waitingAccountOf(w))
 	}
 	return api.Answer(out), err
 }
@@ -78,14 +77,11 @@ func (h *handlers) answerWithPayAccount(ctx context.Context, p *funds.Purpose) (
 func (h *handlers) listWaitingAccounts(ctx context.Context,
 	_ *struct{}) (*api.Body[api.List[waitingAccountBody]], error) {
 	rows, err := h.Funds.WaitingAccounts(ctx, api.Caller(ctx), "")
-	if err != nil {
-		return nil, err
-	}
-	list := api.AllOf(rows, waitingAccountOf)
-	for i := range rows {
-		list.Items[i].MayCheck = !api.Caller(ctx).IsAccount(rows[i].EnteredBy)
-	}
-	return api.Answer(list), nil
+	return api.ConvertAll(rows, err, func(w funds.WaitingAccount) waitingAccountBody {
+		body := waitingAccountOf(w)
+		body.MayCheck = !api.Caller(ctx).IsAccount(w.EnteredBy)
+		return body
+	})
 }
 
 func (h *handlers) namePayAccount(ctx context.Context, in *struct {
@@ -110,8 +106,5 @@ func (h *handlers) namePayAccount(ctx context.Context, in *struct {
 func (h *handlers) confirmPayAccount(ctx context.Context, change *model.PayAccountChange,
 	_ *IDPath) (*api.Body[remindedBody], error) {
 	n, err := h.Funds.ConfirmPayAccount(ctx, api.Caller(ctx), change)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), nil
+	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), err
 }

@@ -21,8 +21,7 @@ func (h *handlers) registerPayers(a *api.API) {
 }
 
 func (h *handlers) listPayers(ctx context.Context, in *IDPath) (*api.Body[api.List[funds.PossiblePayer]], error) {
-	people, err := h.Funds.ListPossiblePayers(ctx, in.ID)
-	return api.Answer(api.AllOf(people, func(p funds.PossiblePayer) funds.PossiblePayer { return p })), err
+	return api.AnswerAll(h.Funds.ListPossiblePayers(ctx, in.ID))
 }
 
 type payerRequest struct {

@@ -9,6 +9,7 @@ import (
 	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -87,8 +88,8 @@ func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlemen
 		return b
 	}
 	return settlementBody{
-		ID: s.ID, Number: s.Number, Status: s.Stage, BurdenBody: fundbody.Burden(s), Homes: api.AllOf(s.Homes, show).Items,
-		Givers: api.AllOf(s.Givers, show).Items, ComputedAt: s.ComputedAt, Computer: api.StaffOf(s.ComputedBy),
+		ID: s.ID, Number: s.Number, Status: s.Stage, BurdenBody: fundbody.Burden(s), Homes: slicex.Map(s.Homes, show),
+		Givers: slicex.Map(s.Givers, show), ComputedAt: s.ComputedAt, Computer: api.StaffOf(s.ComputedBy),
 		Confirmer: api.StaffOf(s.ConfirmedBy),
 	}
 }
@@ -135,8 +136,7 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 		if err != nil {
 			return nil, err
 		}
-		current := newSettlementBody(found.Current, scans)
-		body.Current = &current
+		body.Current = new(newSettlementBody(found.Current, scans))
 	}
 	w, err := h.Lifts.FindWithdrawal(ctx, plan)
 	if w != nil {

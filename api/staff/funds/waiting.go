@@ -56,11 +56,9 @@ func (h *handlers) waitingVouchers(ctx context.Context, in *struct {
 		return nil, err
 	}
 	body.Raises = api.ListOf(raises, total, func(r funds.WaitingRaise) waitingRaiseBody {
-		return waitingRaiseBody{RaiseBody: RaiseOf(r.FundRaise), Estate: r.Estate, Label: r.Label}
+		return waitingRaiseBody{RaiseBody: RaiseOf(r.FundRaise), Estate: r.Estate, Label: r.Label,
+			MayCheck: !api.Caller(ctx).IsAccount(r.EnteredBy)}
 	})
-	for i := range raises {
-		body.Raises.Items[i].MayCheck = !api.Caller(ctx).IsAccount(raises[i].EnteredBy)
-	}
 	return api.Answer(body), nil
 }
 

@@ -39,8 +39,7 @@ func (h *handlers) listHomes(ctx context.Context, unitID string, intents *lifts.
 		homes[i] = liftHomeBody{Door: door, Answer: "none"}
 		for _, said := range intents.Said {
 			if said.PropertyID == door.PropertyID {
-				intent := liftbody.LiftIntent(said)
-				homes[i].Intent = &intent
+				homes[i].Intent = new(liftbody.LiftIntent(said))
 				homes[i].Answer = answersOfStances[said.Stance]
 			}
 		}

@@ -181,10 +181,7 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 func (h *handlers) schemeSuggestions(ctx context.Context,
 	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, "")
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, schemebody.SchemeSuggestion(api.Caller(ctx)))), nil
+	return api.ConvertAll(rows, err, schemebody.SchemeSuggestion(api.Caller(ctx)))
 }
 
 func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,

@@ -13,7 +13,6 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
 	"gongdi/service/complaints"
-	"gongdi/service/funds"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/voting/doors"
@@ -132,8 +131,7 @@ func (h *handlers) showPage(ctx context.Context, in *IDPath) (*api.Body[homePage
 	if err != nil {
 		return nil, err
 	}
-	body.Pledges = api.ListOf(pledges, total,
-		func(p funds.PledgeView) fundbody.PledgeBody { return fundbody.Pledge(&p) }).Items
+	body.Pledges = api.ListOf(pledges, total, fundbody.Pledge).Items
 	raised, err := h.Funds.Raises(ctx, in.ID)
 	if err != nil {
 		return nil, err
