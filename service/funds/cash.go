@@ -9,6 +9,8 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds/dues"
@@ -52,7 +54,7 @@ func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string
 	found := make(map[string]Receivable, len(pledges))
 	for i := range pledges {
 		p := &pledges[i]
-		own := slices.DeleteFunc(slices.Clone(entered), func(e model.PledgePart) bool { return e.PledgeID != p.ID })
+		own := slicex.Filter(entered, func(e model.PledgePart) bool { return e.PledgeID == p.ID })
 		found[p.ID] = newReceivable(p, collected[p.ID], own)
 	}
 	return found, nil
@@ -108,16 +110,16 @@ func numberVoucher(tx *gorm.DB, of *model.Pledge, kind model.VoucherKind) (strin
 // place. The pledge's ledger must be locked.
 func (s *Service) rejectReplaced(ctx context.Context, tx *gorm.DB, caller model.Caller, of *model.Pledge,
 	kind model.VoucherKind, id string) error {
-	var rows []*model.Voucher
-	err := tx.Raw(voucherByID+" AND purpose_id = ? AND kind = ?", id, of.PurposeID, kind).Scan(&rows).Error
+	v, err := store.First[model.Voucher](tx, "voucher "+id, voucherByID+" AND purpose_id = ? AND kind = ?", id,
+		of.PurposeID, kind)
 	if err != nil {
-		return fmt.Errorf("read voucher %s: %w", id, err)
-	}
-	if len(rows) == 0 {
-		return fault.InvalidField("body.replaces_id", "这本台账里没有要改的那一笔")
-	}
-	if err := s.RejectIn(tx, caller, rows[0]); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, FilesOf(id).In(rows[0].AreaCode), "reject", "改正后重新登记")
+	if v == nil {
+		return fault.InvalidField("body.replaces_id", "这本台账里没有要改的那一笔")
+	}
+	if err := s.RejectIn(tx, caller, v); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds, FilesOf(id).In(v.AreaCode), "reject", "改正后重新登记")
 }

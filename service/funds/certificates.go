@@ -169,8 +169,7 @@ func (h *household) mayReadName(caller model.Caller, m *registry.Member) bool {
 	if caller.Kind == model.StaffSession {
 		return true
 	}
-	own := slices.DeleteFunc(slices.Clone(h.sellers),
-		func(a model.SellerAccount) bool { return a.ResidentID != caller.ID })
+	own := slicex.Filter(h.sellers, func(a model.SellerAccount) bool { return a.ResidentID == caller.ID })
 	return h.AccountOf(caller.ID).OwnerID == m.ID || h.Member(caller.ID).Name == m.Name ||
 		len(own) == 1 && own[0].OwnerID == m.ID
 }

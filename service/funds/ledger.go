@@ -223,11 +223,7 @@ WHERE v.stage NOT IN ('booked', 'reversed')`
 // ListUnbalancedVouchers returns the ids of vouchers (凭证) whose debits and credits differ, or whose ledger lines do not
 // fit the voucher's status. It returns none for a consistent ledger.
 func (s *Service) ListUnbalancedVouchers(ctx context.Context) ([]string, error) {
-	var ids []string
-	if err := s.DB.Read(ctx).Raw(unbalancedVouchers).Scan(&ids).Error; err != nil {
-		return nil, fmt.Errorf("prove the ledger: %w", err)
-	}
-	return ids, nil
+	return store.All[string](s.DB.Read(ctx), "the unbalanced vouchers", unbalancedVouchers)
 }
 
 const receivedByEstate = `SELECT l.purpose_id AS estate_id, l.source, SUM(l.credit - l.debit) AS fen FROM ledger_lines l

@@ -108,10 +108,9 @@ func scanForLifts(tx *gorm.DB, planIDs []string, destinations map[string]any) er
 // plans together, with few SQL statements. Some plans need statements of their own, such as a revised plan that is not
 // in force, or a plan stored by an older release.
 func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[string]lift.Money, error) {
-	byPlan := make(map[string]*planState, len(states))
-	for _, state := range states {
-		byPlan[state.Plan.Plan.ID] = &planState{state.State}
-	}
+	byPlan := slicex.ToMap(states, func(state lifts.VotedState) (string, *planState) {
+		return state.Plan.Plan.ID, &planState{state.State}
+	})
 	all, err := s.readLiftAccounts(tx, byPlan)
 	if err != nil {
 		return nil, err

@@ -247,15 +247,12 @@ func (s *Service) BalancesFor(ctx context.Context, p *Purpose, offset, limit int
 // HomeArea returns the area code of a home. It returns fault.ErrNotFound if the home does not exist or lies outside the
 // caller's area.
 func (s *Service) HomeArea(ctx context.Context, caller model.Caller, propertyID string) (string, error) {
-	areas, err := store.All[string](s.DB.Read(ctx), "home "+propertyID,
+	area, err := store.First[string](s.DB.Read(ctx), "home "+propertyID,
 		"SELECT e.area_code FROM properties p JOIN estates e ON e.id = p.estate_id WHERE p.id = ?", propertyID)
-	if err != nil {
-		return "", err
+	if area == nil || !caller.Covers(*area) {
+		return "", cmp.Or[error](err, fault.ErrNotFound)
 	}
-	if len(areas) == 0 || !caller.Covers(areas[0]) {
-		return "", fault.ErrNotFound
-	}
-	return areas[0], nil
+	return *area, nil
 }
 
 // fundMotion returns the id of the passed owners' vote that allows the voucher to use the home's maintenance fund

@@ -144,14 +144,10 @@ AND l.source <> 'in_kind'`
 // SumHouseholds returns two sums for an estate: what its households paid to collections (筹资), and what they gave
 // voluntarily. Both are 0 if the purpose is a lift rather than an estate.
 func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
-	var sums HouseholdSums
 	if of.Type != model.ForEstate {
-		return sums, nil
+		return HouseholdSums{}, nil
 	}
-	if err := db.Raw(sumsOfHouseholds, of.ID).Scan(&sums).Error; err != nil {
-		return sums, fmt.Errorf("add up what the households of estate %s paid: %w", of.ID, err)
-	}
-	return sums, nil
+	return store.Value[HouseholdSums](db, "what the households of estate "+of.ID+" paid", sumsOfHouseholds, of.ID)
 }
 
 // describeHouseholds returns Chinese sentences on what an estate's households have paid, for a printed document. There

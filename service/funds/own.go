@@ -2,12 +2,12 @@ package funds
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
@@ -41,12 +41,10 @@ func (s *Service) listOwn(db *gorm.DB, residentID, rest string, args ...any) ([]
 // resident may see. It includes the pledges of homes in which the resident is only a verified family member. The
 // argument rest is SQL that is appended to the query's WHERE condition, and args are its parameters.
 func (s *Service) listWithRelatives(db *gorm.DB, residentID, rest string, args ...any) ([]PledgeView, error) {
-	var rows []model.Pledge
-	if err := db.Raw(pledgesNearResident+rest, append([]any{residentID}, args...)...).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find a resident's pledges: %w", err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
+	args = append([]any{residentID}, args...)
+	rows, err := store.All[model.Pledge](db, "a resident's pledges", pledgesNearResident+rest, args...)
+	if err != nil || len(rows) == 0 {
+		return nil, err
 	}
 	homes, err := s.readHouseholds(db, rows)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -81,10 +82,7 @@ func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 		if err != nil {
 			return nil, fmt.Errorf("read the name of account %s: %w", r.ID, err)
 		}
-		if name == "" {
-			name = r.Username
-		}
-		names[r.ID] = name
+		names[r.ID] = cmp.Or(name, r.Username)
 	}
 	return names, nil
 }
@@ -148,16 +146,14 @@ func linesOf(number int, p *PledgeView) []document.PledgeLine {
 	if p.Holder != nil {
 		who, masked = p.Label, p.Holder.Names
 	}
-	lines := make([]document.PledgeLine, 0, len(p.Parts))
-	for _, part := range p.ListPartsInUse() {
-		lines = append(lines, document.PledgeLine{
+	return slicex.Map(p.ListPartsInUse(), func(part model.PledgePart) document.PledgeLine {
+		return document.PledgeLine{
 			Number: number, Contributor: who, Owners: masked, Source: model.Sources[part.Source],
 			Status: StatusWords[p.Standing.Status], Notes: notesOn(p),
 			Pledged: part.Amount, Received: p.Standing.BySource[part.Source], Counts: !p.Standing.isOver(),
 			On: quantity.DateOf(p.CreatedAt), Unpriced: part.Source == model.InKind && part.Amount == 0,
-		})
-	}
-	return lines
+		}
+	})
 }
 
 // contributorName returns the display name of a contributor that is not a household, as "kind：name". It returns only
@@ -312,8 +308,6 @@ func purposesIn(db *gorm.DB, area string) (name string, labels map[string]string
 	if err != nil {
 		return "", nil, fmt.Errorf("name the purposes of area %s: %w", area, err)
 	}
-	if err := db.Raw("SELECT name FROM areas WHERE code = ?", area).Scan(&name).Error; err != nil {
-		return "", nil, fmt.Errorf("name area %s: %w", area, err)
-	}
-	return name, labels, nil
+	name, err = store.Value[string](db, "the name of area "+area, "SELECT name FROM areas WHERE code = ?", area)
+	return name, labels, err
 }

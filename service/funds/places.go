@@ -57,14 +57,11 @@ func (s *Service) CheckNoMoney(r *endings.Run) error {
 	if _, err := s.lockPledgesOfPlace(r); err != nil {
 		return err
 	}
-	var stands bool
-	if err := r.Tx.Raw(standingMoney, subjectArgs(r)).Scan(&stands).Error; err != nil {
-		return fmt.Errorf("look for the money of %s: %w", r.SubjectID, err)
-	}
+	stands, err := store.Value[bool](r.Tx, "the money of "+r.SubjectID, standingMoney, subjectArgs(r))
 	if stands {
 		return ErrMoneyOutstanding
 	}
-	return nil
+	return err
 }
 
 const withdrawnPledgesKey = "withdrawn_pledges"

@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -258,14 +259,11 @@ func labelOf(tx *gorm.DB, p *Purpose, propertyID string) (string, error) {
 WHERE s.property_id = ? AND s.plan_id = ? AND s.version = ?`,
 			[]any{propertyID, p.ID, p.Version}
 	}
-	var labels []string
-	if err := tx.Raw(query, args...).Scan(&labels).Error; err != nil {
-		return "", fmt.Errorf("find home %s: %w", propertyID, err)
+	label, err := store.First[string](tx, "home "+propertyID, query, args...)
+	if label == nil {
+		return "", cmp.Or[error](err, fault.InvalidField("body.property_id", "这一户不属于这个项目"))
 	}
-	if len(labels) == 0 {
-		return "", fault.InvalidField("body.property_id", "这一户不属于这个项目")
-	}
-	return labels[0], nil
+	return *label, nil
 }
 
 const pledgeByID = "SELECT * FROM pledges WHERE id = ?"
@@ -314,9 +312,7 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pl
 			return ErrPledgeConfirmed
 		}
 		p.Stage = model.PledgeConfirmed
-		if dueOn != "" {
-			p.DueOn = dueOn
-		}
+		p.DueOn = cmp.Or(dueOn, p.DueOn)
 		return nil
 	})
 }

@@ -1,7 +1,9 @@
 package funds
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -36,12 +38,10 @@ ORDER BY p.created_at, p.id`
 // earlierOf returns a home's existing pledges (认缴) to a lift or estate, oldest first. Pledges made within a
 // fund-raising collection (筹资) are not included.
 func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([]earlierPledge, error) {
-	var rows []earlierPledge
-	if err := tx.Raw(earlierPledges, s.Now(), of.Type, of.ID, propertyID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the pledges of home %s: %w", propertyID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
+	rows, err := store.All[earlierPledge](tx, "the pledges of home "+propertyID, earlierPledges, s.Now(), of.Type, of.ID,
+		propertyID)
+	if err != nil || len(rows) == 0 {
+		return nil, err
 	}
 	ids := slicex.Map(rows, func(e earlierPledge) string { return e.ID })
 	parts, err := partsOf(tx, ids)
@@ -59,9 +59,7 @@ func (s *Service) earlierOf(tx *gorm.DB, of model.Purpose, propertyID string) ([
 	for i := range rows {
 		r := &rows[i]
 		r.Parts, r.Money = parts[r.ID], map[model.Source]quantity.Fen{}
-		for source, fen := range got[r.ID].net {
-			r.Money[source] += fen
-		}
+		maps.Copy(r.Money, got[r.ID].net)
 		for _, e := range entered {
 			if e.PledgeID == r.ID {
 				r.Money[e.Source] += e.Amount
@@ -130,9 +128,7 @@ func (s *Service) replacePledge(tx *gorm.DB, row *model.Pledge, parts []model.Pl
 	}
 	old := &all[goesOn]
 	row.ID, row.CreatedAt = old.ID, old.CreatedAt
-	if row.DueOn == "" {
-		row.DueOn = old.DueOn
-	}
+	row.DueOn = cmp.Or(row.DueOn, old.DueOn)
 	return true, nil
 }
 

@@ -28,12 +28,9 @@ WHERE plan_id = ? AND stage = 'confirmed' AND lapsed_by = '' AND lift_end <> ?`
 // resumed since the settlement was made, it is stored as the cause, unless a cause is stored already.
 func (s *Service) ReviewSettlement(tx *gorm.DB, state *lifts.State, by string) error {
 	planID := state.Plan.Plan.ID
-	var ledgers int
-	if err := tx.Raw(isReviewable, planID, state.HasEnded()).Scan(&ledgers).Error; err != nil {
-		return fmt.Errorf("look for the ledger of lift plan %s: %w", planID, err)
-	}
-	if ledgers == 0 {
-		return nil
+	ledgers, err := store.Value[int](tx, "the ledger of lift plan "+planID, isReviewable, planID, state.HasEnded())
+	if err != nil || ledgers == 0 {
+		return err
 	}
 	if err := s.LockLedger(tx, liftOf(planID)); err != nil {
 		return err
@@ -158,9 +155,6 @@ WHERE plan_id = ? AND stage = 'confirmed'`
 	if err := tx.Exec(replace, planID).Error; err != nil {
 		return fmt.Errorf("replace the settlement of lift plan %s: %w", planID, err)
 	}
-	err = tx.Exec("UPDATE lift_settlements SET stage = 'confirmed', lapsed_by = '' WHERE id = ?", ids[0]).Error
-	if err != nil {
-		return fmt.Errorf("restore settlement %s: %w", ids[0], err)
-	}
-	return nil
+	return store.Exec(tx, "restore settlement "+ids[0],
+		"UPDATE lift_settlements SET stage = 'confirmed', lapsed_by = '' WHERE id = ?", ids[0])
 }

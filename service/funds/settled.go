@@ -2,12 +2,12 @@ package funds
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -107,11 +107,8 @@ func (a *LiftAccount) ProposeUnpaid() quantity.Fen {
 		return a.unpaidBills()
 	}
 	bill := a.state.Plan.As.Terms.Bill
-	unpaid := bill.Cost + bill.Compensation - sumFen(a.spent)
-	for _, p := range a.parties {
-		unpaid -= p.InKind
-	}
-	return max(unpaid, 0)
+	inKind := slicex.Sum(a.parties, func(p *party) quantity.Fen { return p.InKind })
+	return max(bill.Cost+bill.Compensation-sumFen(a.spent)-inKind, 0)
 }
 
 // BuildSettlement builds a Settlement from a stored row, with a line for each party and the amounts paid when the
@@ -367,12 +364,9 @@ func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccou
 	if of.Type != model.ForLift {
 		return nil, nil
 	}
-	var may bool
-	if err := tx.Raw(mayBeAdjusted, of.ID, of.ID).Scan(&may).Error; err != nil {
-		return nil, fmt.Errorf("look for a settlement of lift plan %s: %w", of.ID, err)
-	}
-	if !may {
-		return nil, nil
+	may, err := store.Value[bool](tx, "a settlement of lift plan "+of.ID, mayBeAdjusted, of.ID, of.ID)
+	if err != nil || !may {
+		return nil, err
 	}
 	a, err := s.ReadLiftAccount(tx, of.ID)
 	if err != nil || a.Confirmed == nil && !a.hasLostJoiner() {

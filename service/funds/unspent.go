@@ -2,8 +2,8 @@ package funds
 
 import (
 	"context"
-	"fmt"
 
+	"gongdi/internal/store"
 	"gongdi/service/schemes"
 )
 
@@ -31,10 +31,7 @@ func (s *Service) ReadWorksMoney(ctx context.Context, estateID string) (WorksMon
 	if err != nil {
 		return WorksMoney{}, err
 	}
-	money := WorksMoney{Planned: financing.Sources}
-	err = db.Raw("SELECT "+AwaitsExpenses+" FROM estates e WHERE e.id = ?", estateID).Scan(&money.AwaitsExpenses).Error
-	if err != nil {
-		return money, fmt.Errorf("look for unspent money of estate %s: %w", estateID, err)
-	}
-	return money, nil
+	const query = "SELECT " + AwaitsExpenses + " FROM estates e WHERE e.id = ?"
+	awaits, err := store.Value[bool](db, "the unspent money of estate "+estateID, query, estateID)
+	return WorksMoney{Planned: financing.Sources, AwaitsExpenses: awaits}, err
 }

@@ -145,10 +145,7 @@ func warnOfRefunds(preface string, taken quantity.Fen) []ExpenseWarning {
 // to more than that amount, they are normally deducted instead.
 func (a *LiftAccount) sumRefundableAfter(spending quantity.Fen) quantity.Fen {
 	claims := slicex.Sum(a.pledges, func(p PledgeView) quantity.Fen { return p.Standing.Refund.Claim })
-	var overpaid quantity.Fen // It goes back before any bill is paid.
-	for _, p := range a.parties {
-		overpaid += p.overpaid()
-	}
+	overpaid := slicex.Sum(a.parties, (*party).overpaid) // It goes back before any bill is paid.
 	overpaid = min(overpaid, max(a.SumHeld()-spending, 0))
 	if a.Current() != nil || !a.state.HasEnded() { // the claims already allow for these bills
 		spending = max(spending, a.unpaidBills())

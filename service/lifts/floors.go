@@ -3,7 +3,10 @@ package lifts
 import (
 	"context"
 	"regexp"
+	"slices"
 	"strconv"
+
+	"gongdi/internal/slicex"
 )
 
 // MissingFloor is a home without a floor in the registry.
@@ -34,26 +37,19 @@ func (s *Service) ListMissingFloors(ctx context.Context, unitID string) ([]Missi
 // proposes a floor if it can.
 func (s *Service) ListDoors(ctx context.Context, unitID string) ([]Door, error) {
 	homes, err := homesOf(s.DB.Read(ctx), unitID)
-	proposed := map[string]*int{}
-	for _, missing := range proposeFloors(homes) {
-		proposed[missing.PropertyID] = missing.Proposed
-	}
-	var doors []Door
-	for _, h := range homes {
-		doors = append(doors, Door{PropertyID: h.ID, Label: h.Label, Room: h.Room, Floor: h.Floor,
-			Proposed: proposed[h.ID], IsAccessory: h.Use.Accessory()})
-	}
-	return doors, err
+	proposed := slicex.ToMap(proposeFloors(homes), func(m MissingFloor) (string, *int) { return m.PropertyID, m.Proposed })
+	return slicex.Map(homes, func(h home) Door {
+		return Door{PropertyID: h.ID, Label: h.Label, Room: h.Room, Floor: h.Floor,
+			Proposed: proposed[h.ID], IsAccessory: h.Use.Accessory()}
+	}), err
 }
 
 func proposeFloors(homes []home) (missing []MissingFloor) {
 	// If no room number is below 1000, the first digit denotes the stairwell or the building.
-	beginsLow := false
-	for _, h := range homes {
-		if floor := floorInRoom(h.Room); floor != nil && *floor < 10 {
-			beginsLow = true
-		}
-	}
+	beginsLow := slices.ContainsFunc(homes, func(h home) bool {
+		floor := floorInRoom(h.Room)
+		return floor != nil && *floor < 10
+	})
 	for _, h := range homes {
 		if h.Floor != nil || h.Use.Accessory() {
 			continue

@@ -70,17 +70,14 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 // ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A
 // later pledge (认缴) overrides such a refusal, but this function does not look at pledges and still lists the home.
 func ListDecliners(db *gorm.DB, p *Plan) (homes []string, _ error) {
-	var rows []model.LiftIntent
-	err := db.Raw("SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("find who declined lift plan %s: %w", p.Plan.ID, err)
-	}
+	rows, err := store.All[model.LiftIntent](db, "who declined lift plan "+p.Plan.ID,
+		"SELECT * FROM lift_intents i WHERE i.unit_id = ? AND "+isOwnersIntent, p.Plan.UnitID)
 	for _, row := range rows {
 		if row.Declined[p.Plan.ID] == p.As.Version {
 			homes = append(homes, row.PropertyID)
 		}
 	}
-	return homes, nil
+	return homes, err
 }
 
 // distinctConcerns returns the concerns without duplicates. The result is never nil, because a nil list would be stored

@@ -2,6 +2,7 @@ package lifts
 
 import (
 	"context"
+	"slices"
 
 	"gorm.io/gorm"
 
@@ -79,11 +80,8 @@ func DescribeOutdatedPlans() endings.Consequence {
 			if err != nil {
 				return err
 			}
-			for _, d := range differences {
-				if isOfSubject(r, d.PropertyID) {
-					r.Describe("%s的电梯方案“%s”不会自动重新分摊，须修改或撤回", p.Plan.UnitLabel, p.As.Title)
-					break
-				}
+			if slices.ContainsFunc(differences, func(d registry.OutdatedHome) bool { return isOfSubject(r, d.PropertyID) }) {
+				r.Describe("%s的电梯方案“%s”不会自动重新分摊，须修改或撤回", p.Plan.UnitLabel, p.As.Title)
 			}
 		}
 		return nil

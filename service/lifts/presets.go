@@ -38,12 +38,9 @@ var defaultPresets = []model.LiftPreset{
 // Seed inserts the default cost-sharing presets if the table is empty, so a street's edits are never overwritten.
 func (s *Service) Seed(ctx context.Context) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var n int
-		if err := tx.Raw("SELECT COUNT(*) FROM lift_presets").Scan(&n).Error; err != nil {
-			return fmt.Errorf("count the presets: %w", err)
-		}
-		if n > 0 {
-			return nil
+		n, err := store.Value[int](tx, "the count of the presets", "SELECT COUNT(*) FROM lift_presets")
+		if err != nil || n > 0 {
+			return err
 		}
 		for _, p := range defaultPresets {
 			p.ID, p.UpdatedAt = store.NewID(), s.Now()

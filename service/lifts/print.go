@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -51,13 +52,8 @@ func (s *State) Paper() document.LiftPaper {
 	if as.SignedTitle != "" && as.SignedTitle != as.Title {
 		p.SignedTitle, p.CorrectedOn = as.SignedTitle, quantity.DateOf(*as.CorrectedAt)
 	}
-	for _, item := range as.Items() {
-		p.Items = append(p.Items, document.LiftItem{Name: item.Name, Fen: item.Fen})
-	}
-	whole := int64(0)
-	for i := range s.Homes {
-		whole += s.Homes[i].Share.Weight
-	}
+	p.Items = slicex.Map(as.Items(), func(item model.CostItem) document.LiftItem { return document.LiftItem(item) })
+	whole := slicex.Sum(s.Homes, func(h HomeState) int64 { return h.Share.Weight })
 	for i := range s.Homes {
 		h := &s.Homes[i]
 		home := document.LiftHome{

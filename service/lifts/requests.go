@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -44,23 +45,13 @@ func (h *HomeState) OwesAnswer(kind model.LiftPaper) bool {
 }
 
 // CountPaying returns how many homes have a share to pay.
-func (s *State) CountPaying() (n int) {
-	for i := range s.Homes {
-		if s.Homes[i].Share.Fen > 0 {
-			n++
-		}
-	}
-	return n
+func (s *State) CountPaying() int {
+	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Fen > 0 })
 }
 
 // CountSigned returns how many paying homes have signed.
-func (s *State) CountSigned() (n int) {
-	for i := range s.Homes {
-		if s.Homes[i].Share.Fen > 0 && s.Homes[i].Signed() {
-			n++
-		}
-	}
-	return n
+func (s *State) CountSigned() int {
+	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Fen > 0 && h.Signed() })
 }
 
 // RequestText returns the Chinese text that asks a home for its signature or consent. The text is used in the home's

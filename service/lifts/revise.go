@@ -187,12 +187,8 @@ func (s *Service) computeImpact(tx *gorm.DB, p *Plan) (t Impact, err error) {
 	if err != nil {
 		return t, err
 	}
-	t.Signatures = state.Waiting
-	for i := range state.Homes {
-		if h := &state.Homes[i]; h.Signed() || h.Consent != nil && h.Consent.Accept {
-			t.Signatures++
-		}
-	}
+	hasSigned := func(h HomeState) bool { return h.Signed() || h.Consent != nil && h.Consent.Accept }
+	t.Signatures = state.Waiting + slicex.Count(state.Homes, hasSigned)
 	t.Verdict = state.Verdict
 	if p.As.MotionID != "" {
 		stage, _, err := voting.OutcomeOf(tx, s.Key, p.As.MotionID, nil)
@@ -223,14 +219,12 @@ func (s *Service) proposeVersion(ctx context.Context, tx *gorm.DB, caller model.
 }
 
 func readRevision(tx *gorm.DB, planID string) (*model.LiftRevision, error) {
-	var rows []model.LiftRevision
-	if err := tx.Raw("SELECT * FROM lift_revisions WHERE plan_id = ?", planID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read what is proposed for lift plan %s: %w", planID, err)
-	}
-	if len(rows) == 0 {
+	const query = "SELECT * FROM lift_revisions WHERE plan_id = ?"
+	row, err := store.First[model.LiftRevision](tx, "what is proposed for lift plan "+planID, query, planID)
+	if err == nil && row == nil {
 		return nil, ErrNoRevision
 	}
-	return &rows[0], nil
+	return row, err
 }
 
 func (s *Service) dropRevision(tx *gorm.DB, planID string) error {
@@ -284,11 +278,9 @@ func impactOfJoining(tx *gorm.DB, present, next *Plan, verdict voting.Verdict) (
 	if err != nil {
 		return t, err
 	}
-	for _, h := range after.Homes {
-		if h.Lacks(model.LiftAgreement) && before.Owes(h.Share.PropertyID) {
-			t.Signatures++
-		}
-	}
+	t.Signatures = slicex.Count(after.Homes, func(h HomeState) bool {
+		return h.Lacks(model.LiftAgreement) && before.Owes(h.Share.PropertyID)
+	})
 	return t, nil
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -53,10 +54,8 @@ func explainRefusal(err error, at string, homes []home) error {
 			continue
 		}
 		where := words.told.Detail
-		for _, h := range homes {
-			if h.ID == r.Home {
-				where = h.Label
-			}
+		if h := byID(homes, r.Home); h != nil {
+			where = h.Label
 		}
 		if r.Floor != nil {
 			where += fmt.Sprintf("（%d层）", *r.Floor)
@@ -153,10 +152,7 @@ func byID(homes []home, id string) *home {
 }
 
 func checkItems(t *model.LiftTerms) error {
-	sum := quantity.Fen(0)
-	for _, item := range t.Items {
-		sum += item.Fen
-	}
+	sum := slicex.Sum(t.Items, func(item model.CostItem) quantity.Fen { return item.Fen })
 	if len(t.Items) > 0 && sum != t.Bill.Cost {
 		return fault.InvalidField("body.cost_items", "各项合计应等于造价")
 	}

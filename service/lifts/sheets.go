@@ -12,6 +12,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -206,10 +207,8 @@ func (s *Service) ReturnSheet(ctx context.Context, caller model.Caller, planID, 
 		if err != nil {
 			return err
 		}
-		var ids, labels []string
-		for _, line := range lines {
-			ids, labels = append(ids, line.ID), append(labels, line.Label)
-		}
+		ids := slicex.Map(lines, func(line SheetLine) string { return line.ID })
+		labels := slicex.Map(lines, func(line SheetLine) string { return line.Label })
 		if err := tx.Exec("DELETE FROM lift_signatures WHERE id IN ?", ids).Error; err != nil {
 			return fmt.Errorf("send back a paper on lift plan %s: %w", planID, err)
 		}

@@ -56,11 +56,8 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	if err := tx.Raw("SELECT * FROM lift_steps WHERE plan_id = ?", p.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the steps of lift plan %s: %w", p.ID, err)
 	}
-	w := gateFacts{state: state, rows: map[model.Step]model.LiftStep{}, files: map[string][]model.File{},
-		today: quantity.DateOf(s.Now())}
-	for _, r := range rows {
-		w.rows[r.Step] = r
-	}
+	w := gateFacts{state: state, today: quantity.DateOf(s.Now())}
+	w.rows = slicex.KeyBy(rows, func(r model.LiftStep) model.Step { return r.Step })
 	var err error
 	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
 		return nil, err
@@ -78,12 +75,10 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range papers {
-		w.files[f.AboutID] = append(w.files[f.AboutID], f)
-	}
+	byStep := slicex.GroupBy(papers, func(f model.File) string { return f.AboutID })
 	out := make([]StepProgress, 0, len(model.Steps))
 	for _, rule := range model.Steps {
-		own := w.files[StepFiles(p.ID, rule.Code).ID]
+		own := byStep[StepFiles(p.ID, rule.Code).ID]
 		out = append(out, StepProgress{StepRule: rule, Row: w.rows[rule.Code], Files: own, Unmet: w.unmetGates(rule, own)})
 	}
 	return out, nil
@@ -101,7 +96,6 @@ func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
 // gateFacts holds the data against which the preconditions of one lift plan's official steps are checked.
 type gateFacts struct {
 	rows       map[model.Step]model.LiftStep
-	files      map[string][]model.File
 	state      *State
 	ends       quantity.Date
 	objections int
@@ -168,16 +162,8 @@ func (w *gateFacts) unsignedText() string {
 	if w.state.Earlier != nil && w.state.Earlier.isSigned() {
 		return ""
 	}
-	missing, silent := 0, 0
-	for i := range w.state.Homes {
-		h := &w.state.Homes[i]
-		if h.Lacks(model.LiftAgreement) {
-			missing++
-		}
-		if !h.Consents() {
-			silent++
-		}
-	}
+	missing := slicex.Count(w.state.Homes, func(h HomeState) bool { return h.Lacks(model.LiftAgreement) })
+	silent := slicex.Count(w.state.Homes, func(h HomeState) bool { return !h.Consents() })
 	switch {
 	case missing > 0:
 		return fmt.Sprintf("还有 %d 户出资户没有签署现行版本的协议", missing)

@@ -119,15 +119,11 @@ func (s *Service) FindWithdrawal(ctx context.Context, p *model.LiftPlan) (*model
 }
 
 func findWithdrawal(tx *gorm.DB, p *model.LiftPlan) (*model.LiftWithdrawal, error) {
-	var rows []model.LiftWithdrawal
-	err := tx.Raw("SELECT * FROM lift_withdrawals WHERE plan_id = ? AND version = ?", p.ID, p.Version).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("read the withdrawal of lift plan %s: %w", p.ID, err)
-	}
-	if len(rows) == 0 || p.Stage != model.LiftOpen {
+	if p.Stage != model.LiftOpen {
 		return nil, nil
 	}
-	return &rows[0], nil
+	return store.First[model.LiftWithdrawal](tx, "the withdrawal of lift plan "+p.ID,
+		"SELECT * FROM lift_withdrawals WHERE plan_id = ? AND version = ?", p.ID, p.Version)
 }
 
 // WithdrawnPlan is a lift plan that was withdrawn.

@@ -51,10 +51,7 @@ func (s *Service) composeVersion(tx *gorm.DB, caller model.Caller, row model.Sch
 	if v.Homes, err = countHomes(tx, &row); err != nil {
 		return nil, err
 	}
-	ids := make([]string, 0, len(d.Drawings))
-	for _, drawing := range d.Drawings {
-		ids = append(ids, drawing.FileID)
-	}
+	ids := slicex.Map(d.Drawings, func(drawing model.SchemeDrawing) string { return drawing.FileID })
 	return v, files.Attach(tx, caller, FilesOf(row.ID), ids, "body.drawings")
 }
 

@@ -1,7 +1,6 @@
 package schemes
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -58,9 +57,8 @@ func Unlink(tx *gorm.DB, m *model.Motion) (released bool, _ error) {
 		if fits {
 			continue
 		}
-		err = tx.Exec("UPDATE scheme_versions SET motion_id = '' WHERE scheme_id = ? AND motion_id = ?", row.ID, m.ID).Error
-		if err != nil {
-			return false, fmt.Errorf("release scheme %s: %w", row.ID, err)
+		if err := unlinkMotion(tx, row.ID, m.ID); err != nil {
+			return false, err
 		}
 		released = true
 	}

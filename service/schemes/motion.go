@@ -47,16 +47,11 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 		if err != nil {
 			return err
 		}
-		for _, change := range []struct {
-			statement string
-			args      []any
-		}{
-			{"UPDATE scheme_versions SET motion_id = '' WHERE scheme_id = ? AND motion_id = ?", []any{id, motionID}},
-			{"UPDATE scheme_versions SET motion_id = ? WHERE scheme_id = ? AND version = ?", []any{motionID, id, row.Version}},
-		} {
-			if err := tx.Exec(change.statement, change.args...).Error; err != nil {
-				return fmt.Errorf("tie motion %s to scheme %s: %w", motionID, id, err)
-			}
+		if err := unlinkMotion(tx, id, motionID); err != nil {
+			return err
+		}
+		if err := linkVersion(tx, id, row.Version, motionID); err != nil {
+			return err
 		}
 		v, err := readVersion(tx, row, row.Version)
 		if err != nil {
@@ -72,16 +67,23 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motio
 	})
 }
 
+func linkVersion(tx *gorm.DB, schemeID string, version int, motionID string) error {
+	return store.Exec(tx, "link motion "+motionID+" to scheme "+schemeID,
+		"UPDATE scheme_versions SET motion_id = ? WHERE scheme_id = ? AND version = ?", motionID, schemeID, version)
+}
+
+func unlinkMotion(tx *gorm.DB, schemeID, motionID string) error {
+	return store.Exec(tx, "release scheme "+schemeID,
+		"UPDATE scheme_versions SET motion_id = '' WHERE scheme_id = ? AND motion_id = ?", schemeID, motionID)
+}
+
 // describeLinked returns the text that describes the funding of a renewal scheme, for the scheme version that the given
 // motion currently votes on. It returns "" if the motion votes on no version of this scheme.
 func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, error) {
 	numbers, err := store.All[int](tx, "the version of motion "+motionID,
 		"SELECT version FROM scheme_versions WHERE scheme_id = ? AND motion_id = ?", row.ID, motionID)
-	if err != nil {
+	if err != nil || len(numbers) == 0 {
 		return "", err
-	}
-	if len(numbers) == 0 {
-		return "", nil
 	}
 	v, err := readVersion(tx, row, numbers[0])
 	if err != nil {
@@ -101,14 +103,11 @@ func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	if err != nil {
 		return err
 	}
-	switch found, err := verdictOf(tx, s.Voting.Key, row, v.As.Version, v.As.MotionID); found {
-	case voting.VerdictPassed, voting.VerdictPending, voting.VerdictUndetermined:
+	found, err := verdictOf(tx, s.Voting.Key, row, v.As.Version, v.As.MotionID)
+	if found == voting.VerdictPassed || found == voting.VerdictPending || found == voting.VerdictUndetermined {
 		return ErrVoted
-	case voting.VerdictNone, voting.VerdictNotPassed:
-		return err
-	default:
-		return err
 	}
+	return err
 }
 
 // Vote holds the settings from which a motion on a scheme is drafted.

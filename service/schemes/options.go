@@ -6,7 +6,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/voting"
 )
@@ -42,6 +41,5 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 		(verdict == voting.VerdictPending || verdict == voting.VerdictUndetermined) {
 		return ErrVoted.At(at, fmt.Sprintf("“%s”第 %d 版已经交付表决，或者更新的版本已经通过", v.As.Title, ref.Version))
 	}
-	return store.Exec(tx, "link motion "+m.ID+" to scheme "+ref.ID,
-		"UPDATE scheme_versions SET motion_id = ? WHERE scheme_id = ? AND version = ?", m.ID, ref.ID, ref.Version)
+	return linkVersion(tx, ref.ID, ref.Version, m.ID)
 }

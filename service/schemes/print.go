@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/scheme"
@@ -53,10 +54,8 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 	if err != nil {
 		return err
 	}
-	names, place := map[string]string{}, map[string]int{}
-	for _, c := range classes {
-		place[c.Code] = c.Position
-	}
+	place := slicex.ToMap(classes, func(c model.SchemeClass) (string, int) { return c.Code, c.Position })
+	names := map[string]string{}
 	lines := slices.Clone(v.Lines)
 	slices.SortStableFunc(lines, func(a, b model.SchemeLine) int { return place[a.ClassCode] - place[b.ClassCode] })
 	for _, l := range lines {
@@ -72,9 +71,7 @@ func (s *Service) Print(ctx context.Context, v *Version, w io.Writer) error {
 		p.Money = append(p.Money, document.SchemeMoney{Source: sourceWords(f.Source), For: names[f.Content],
 			Amount: f.Amount, Note: f.Note})
 	}
-	for _, d := range v.As.Drawings {
-		p.Drawings = append(p.Drawings, d.Title)
-	}
+	p.Drawings = slicex.Map(v.As.Drawings, func(d model.SchemeDrawing) string { return d.Title })
 	if warning != nil {
 		p.Warning = warning.Words()
 	}

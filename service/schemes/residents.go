@@ -2,7 +2,8 @@ package schemes
 
 import (
 	"context"
-	"fmt"
+
+	"gorm.io/gorm"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -25,6 +26,11 @@ type VotedVersion struct {
 const versionOfMotion = `SELECT s.id, v.version, s.estate_id FROM scheme_versions v JOIN schemes s ON s.id = v.scheme_id
 WHERE v.motion_id = ? AND v.published_at IS NOT NULL ORDER BY v.version DESC LIMIT 1`
 
+// readVotedVersion returns the latest published version that is linked to a motion, or nil if there is none.
+func readVotedVersion(db *gorm.DB, motionID string) (*VotedVersion, error) {
+	return store.First[VotedVersion](db, "the scheme of motion "+motionID, versionOfMotion, motionID)
+}
+
 // FindVotedVersion returns the published version that a motion decides. It returns nil when there is none, when the
 // motion has several options, or when the caller has no home in the version's estate and so cannot read it.
 func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, m *model.Motion) (*VotedVersion, error) {
@@ -33,15 +39,12 @@ func (s *Service) FindVotedVersion(ctx context.Context, caller model.Caller, m *
 		return nil, nil
 	}
 	db := s.DB.Read(ctx)
-	var rows []VotedVersion
-	if err := db.Raw(versionOfMotion, m.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("find the scheme of motion %s: %w", m.ID, err)
-	}
-	if len(rows) == 0 {
-		return nil, nil
-	}
-	if lives, err := registry.LivesIn(db, caller.ID, rows[0].EstateID, s.Now()); err != nil || !lives {
+	voted, err := readVotedVersion(db, m.ID)
+	if voted == nil {
 		return nil, err
 	}
-	return &rows[0], nil
+	if lives, err := registry.LivesIn(db, caller.ID, voted.EstateID, s.Now()); err != nil || !lives {
+		return nil, err
+	}
+	return voted, nil
 }

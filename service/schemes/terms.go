@@ -27,14 +27,11 @@ func (s *Service) ListTerms(ctx context.Context, m *model.Motion) ([]BallotTerm,
 		return nil, nil
 	}
 	db := s.DB.Read(ctx)
-	var linked []VotedVersion
-	if err := db.Raw(versionOfMotion, m.ID).Scan(&linked).Error; err != nil {
-		return nil, fmt.Errorf("find the scheme of motion %s: %w", m.ID, err)
+	linked, err := readVotedVersion(db, m.ID)
+	if linked == nil {
+		return nil, err
 	}
-	if len(linked) == 0 {
-		return nil, nil
-	}
-	v, err := readVersion(db, &model.Scheme{ID: linked[0].ID}, linked[0].Version)
+	v, err := readVersion(db, &model.Scheme{ID: linked.ID}, linked.Version)
 	if err != nil || v.summarize() != m.Summary {
 		return nil, err
 	}

@@ -2,6 +2,7 @@
 package collect
 
 import (
+	"cmp"
 	"errors"
 	"math/big"
 
@@ -128,10 +129,7 @@ func (p Progress) Share() int {
 // Meets reports whether the paid fraction of the amount that a collection asked for has reached target, which is in
 // hundredths of a percent. A target of 0 means that everything must be paid.
 func (p Progress) Meets(target int) bool {
-	if target == 0 {
-		target = Whole
-	}
-	return p.Share() >= target
+	return p.Share() >= cmp.Or(target, Whole)
 }
 
 // PublicTenths returns how much of a collection (筹资) has been paid, as shown to residents: in whole tenths, at most

@@ -62,12 +62,9 @@ type Outcome struct {
 
 // outcomeDetails converts row outcomes to the form in which an error response carries them.
 func outcomeDetails(of []Outcome) []map[string]any {
-	out := make([]map[string]any, 0, len(of))
-	for _, o := range of {
-		out = append(out, map[string]any{"sheet": o.Sheet, "row": o.Row, "code": o.Code, "message": o.Message,
-			"receipt_id": o.Receipt})
-	}
-	return out
+	return slicex.Map(of, func(o Outcome) map[string]any {
+		return map[string]any{"sheet": o.Sheet, "row": o.Row, "code": o.Code, "message": o.Message, "receipt_id": o.Receipt}
+	})
 }
 
 // choiceWithRow is a clerk's decision on how to book one bank statement row (Choice), with the id of the bank
@@ -121,10 +118,7 @@ func resolveChoices(tx *gorm.DB, caller model.Caller, list *model.BankList, choi
 	out, taken := make([]choiceWithRow, 0, len(choices)), map[string]bool{}
 	for i, c := range choices {
 		at := fmt.Sprintf("body.rows[%d]", i)
-		found := slices.DeleteFunc(slices.Clone(by[c.Row]), func(r model.BankRow) bool {
-			return c.Sheet != "" &&
-				r.Sheet != c.Sheet
-		})
+		found := slicex.Filter(by[c.Row], func(r model.BankRow) bool { return c.Sheet == "" || r.Sheet == c.Sheet })
 		switch {
 		case len(found) == 0:
 			return nil, fault.InvalidField(at+".row", "这份流水中没有这一行，或者这一行无法读取")
@@ -197,16 +191,12 @@ func (s *Service) lockMovements(tx *gorm.DB, rows []choiceWithRow) (map[string]*
 			ledgers = append(ledgers, model.Purpose{Type: p.PurposeType, ID: p.PurposeID})
 		}
 	}
-	var found []model.BankMovement
-	if err := tx.Raw(s.DB.Locked("SELECT * FROM bank_movements WHERE id IN ? ORDER BY id"),
-		ids).Scan(&found).Error; err != nil {
-		return nil, fmt.Errorf("hold the rows of a bank's list: %w", err)
+	query := s.DB.Locked("SELECT * FROM bank_movements WHERE id IN ? ORDER BY id")
+	found, err := store.All[*model.BankMovement](tx, "the rows of a bank's list", query, ids)
+	if err != nil {
+		return nil, err
 	}
-	out := map[string]*model.BankMovement{}
-	for i := range found {
-		out[found[i].ID] = &found[i]
-	}
-	return out, s.lockLedgers(tx, ledgers)
+	return slicex.KeyBy(found, func(m *model.BankMovement) string { return m.ID }), s.lockLedgers(tx, ledgers)
 }
 
 func (s *Service) lockLedgers(tx *gorm.DB, ledgers []model.Purpose) error {

@@ -1,13 +1,14 @@
 package bank
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"gorm.io/gorm"
 	"gorm.io/gorm/clause"
 
+	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -22,17 +23,10 @@ func (c payableCollections) listIDs() []string { return slices.Sorted(maps.Keys(
 // readCollections returns the fund-raising collections (筹资) of some estates that a bank transfer may pay into: the
 // running ones, and any other for which a home has reported a payment.
 func readCollections(db *gorm.DB, estateIDs []string) (payableCollections, error) {
-	var rows []*model.Collection
-	err := db.Raw(`SELECT * FROM collections WHERE estate_id IN ?
-AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_on > ''))`, estateIDs).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the collections that take payments: %w", err)
-	}
-	byID := payableCollections{}
-	for _, c := range rows {
-		byID[c.ID] = c
-	}
-	return byID, nil
+	const query = `SELECT * FROM collections WHERE estate_id IN ?
+AND (stage = 'open' OR id IN (SELECT collection_id FROM pledges WHERE said_paid_on > ''))`
+	rows, err := store.All[*model.Collection](db, "the collections that take payments", query, estateIDs)
+	return slicex.KeyBy(rows, func(c *model.Collection) string { return c.ID }), err
 }
 
 // addAskedHomes extends o, the index against which bank transfers are matched, with the homes that are asked to pay

@@ -129,10 +129,8 @@ func excludeReversed(entries []*bankEntry) {
 // judging by the reference number or the payer. If neither points to a payment, it returns those of the same amount
 // that e might cancel. position is e's index in entries.
 func (e *bankEntry) creditsTakenBack(entries []*bankEntry, position int) []*bankEntry {
-	var earlier []*bankEntry // the nearest first
-	for _, c := range slices.Backward(entries[:position]) {
-		earlier = append(earlier, c)
-	}
+	earlier := slices.Clone(entries[:position])
+	slices.Reverse(earlier)                  // the nearest first
 	for _, c := range entries[position+1:] { // the order within a day is not certain
 		if c.on == e.on {
 			earlier = append(earlier, c)

@@ -46,13 +46,8 @@ func (p *payment) canBePartOf(whole *payment) bool {
 // separate receipts for several bank transfers. It returns the given receipts that may be such instalments of p, and
 // their amounts.
 func (p *payment) listInstalments(all []*payment) (parts []*payment, amounts []quantity.Fen) {
-	for _, other := range all {
-		if other.canBePartOf(p) {
-			parts = append(parts, other)
-			amounts = append(amounts, other.Amount)
-		}
-	}
-	return parts, amounts
+	parts = slicex.Filter(all, func(other *payment) bool { return other.canBePartOf(p) })
+	return parts, slicex.Map(parts, func(part *payment) quantity.Fen { return part.Amount })
 }
 
 // isPartOf reports whether p, the receipt for one bank transfer, looks like an instalment of a larger receipt that a

@@ -131,20 +131,14 @@ func (s *Service) insertBankList(ctx context.Context, tx *gorm.DB, caller model.
 func aboutBank(id string) model.About { return model.About{Type: "bank_list", ID: id} }
 
 func insertMovements(tx *gorm.DB, some []namedMovement) error {
-	rows, slots := make([]model.BankMovement, 0, len(some)), make([]string, 0, len(some))
-	for _, one := range some {
-		rows, slots = append(rows, one.BankMovement), append(slots, one.Slot)
-	}
+	rows := slicex.Map(some, func(one namedMovement) model.BankMovement { return one.BankMovement })
+	slots := slicex.Map(some, func(one namedMovement) string { return one.Slot })
 	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).CreateInBatches(rows, 100).Error; err != nil {
 		return fmt.Errorf("keep what a bank says: %w", err)
 	}
-	var kept []struct{ ID, Slot string }
-	if err := tx.Raw("SELECT id, slot FROM bank_movements WHERE slot IN ?", slots).Scan(&kept).Error; err != nil {
+	ids, err := store.ReadNames(tx, "SELECT slot, id FROM bank_movements WHERE slot IN ?", slots)
+	if err != nil {
 		return fmt.Errorf("find what banks said before: %w", err)
-	}
-	ids := map[string]string{}
-	for _, k := range kept {
-		ids[k.Slot] = k.ID
 	}
 	named := make([]model.BankRow, 0, len(some))
 	for _, one := range some {

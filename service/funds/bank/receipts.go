@@ -29,11 +29,8 @@ func (all Receipts) subtractFrom(m *model.BankMovement) quantity.Fen {
 	if m.Direction != model.MoneyIn {
 		return 0
 	}
-	rest := m.Amount
-	for _, r := range all {
-		rest -= r.Amount
-	}
-	return max(rest, 0)
+	covered := slicex.Sum(all, func(r Receipt) quantity.Fen { return r.Amount })
+	return max(m.Amount-covered, 0)
 }
 
 // Stage returns VoucherEntered if any receipt awaits its second check, and VoucherBooked otherwise.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	rule "gongdi/model/rule/roster"
 )
@@ -110,14 +111,9 @@ func (t *bankTable) readUnits() {
 // isStatement reports whether the table is a bank's statement of one account rather than a list of payers.
 func (t *bankTable) isStatement() bool {
 	r := t.head()
-	signs := 0
-	for _, sign := range []bool{len(t.rows) > 1, len(t.out)+len(t.marks) > 0, len(r.Columns[accountColumn]) > 0,
-		strings.Contains(r.HeadingAt(r.Column(inColumn)), "贷")} {
-		if sign {
-			signs++
-		}
-	}
-	return signs > 1 || len(r.Columns[balanceColumn]) > 0
+	signs := []bool{len(t.rows) > 1, len(t.out)+len(t.marks) > 0, len(r.Columns[accountColumn]) > 0,
+		strings.Contains(r.HeadingAt(r.Column(inColumn)), "贷")}
+	return slicex.Count(signs, func(isPresent bool) bool { return isPresent }) > 1 || len(r.Columns[balanceColumn]) > 0
 }
 
 // namesArePayers reports whether a bank statement's name column (姓名) holds the payers rather than the account holder.

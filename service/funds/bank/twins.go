@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -49,17 +50,11 @@ func (s *Service) ListTwins(ctx context.Context, caller model.Caller,
 // readSimilar returns the given receipts of money that are entered or booked, together with the receipts that could be
 // their duplicates. Contributions in kind are left out.
 func (s *Service) readSimilar(db *gorm.DB, area string, receipts []model.Voucher) ([]*payment, error) {
-	var estates, pledges, homes []string
-	var days []quantity.Date
-	var amounts []quantity.Fen
-	for i := range receipts {
-		v := &receipts[i]
-		estates = append(estates, v.EstateID)
-		pledges = append(pledges, v.PledgeID)
-		homes = append(homes, v.PropertyID)
-		days = append(days, v.OnDate)
-		amounts = append(amounts, v.Amount)
-	}
+	estates := slicex.Map(receipts, func(v model.Voucher) string { return v.EstateID })
+	pledges := slicex.Map(receipts, func(v model.Voucher) string { return v.PledgeID })
+	homes := slicex.Map(receipts, func(v model.Voucher) string { return v.PropertyID })
+	days := slicex.Map(receipts, func(v model.Voucher) quantity.Date { return v.OnDate })
+	amounts := slicex.Map(receipts, func(v model.Voucher) quantity.Fen { return v.Amount })
 	const similar = " AND v.estate_id IN ? AND (v.amount IN ? OR v.pledge_id IN ? OR v.property_id IN ?)"
 	return s.readPayments(db, area, days, similar, estates, amounts, pledges, homes)
 }
@@ -150,12 +145,8 @@ func (c *Candidate) isNamed() bool {
 // Twins to the existing receipts that may be the same payment. While such a receipt awaits a clerk's decision, no
 // pledge is preselected as the row's match.
 func (s *Service) addTwins(db *gorm.DB, area string, open *openPledges, rows []Row) error {
-	ids := make([]string, len(rows))
-	days := make([]quantity.Date, len(rows))
-	for i := range rows {
-		ids[i] = rows[i].Movement.ID
-		days[i] = rows[i].Movement.OnDate
-	}
+	ids := slicex.Map(rows, func(r Row) string { return r.Movement.ID })
+	days := slicex.Map(rows, func(r Row) quantity.Date { return r.Movement.OnDate })
 	all, err := s.readPayments(db, area, days, "")
 	if err != nil || len(all) == 0 {
 		return err
@@ -216,14 +207,10 @@ func (r *Row) canHold(p *payment, listings []listing) bool {
 //
 // The last argument holds clerks' earlier decisions on possible duplicates.
 func (r *Row) addTwinsWithin(within []*payment, said answers) {
-	var sum, sumOfWeek quantity.Fen
+	amountOf := func(p *payment) quantity.Fen { return p.Amount }
 	isOfWeek := func(p *payment) bool { return isWithinAWeek(p.OnDate, r.Movement.OnDate) }
-	for _, p := range within {
-		sum += p.Amount
-		if isOfWeek(p) {
-			sumOfWeek += p.Amount
-		}
-	}
+	sum := slicex.Sum(within, amountOf)
+	sumOfWeek := slicex.Sum(slicex.Filter(within, isOfWeek), amountOf)
 	for _, p := range within {
 		if p.Amount == r.OpenAmount() || sum == r.OpenAmount() || isOfWeek(p) && sumOfWeek == r.OpenAmount() {
 			r.addTwin(p, said)

@@ -44,12 +44,10 @@ func readRate(tx *gorm.DB, c *model.Collection) (collect.Rate, error) {
 	if c.Basis != collect.TotalByArea {
 		return rate, nil
 	}
-	err := tx.Raw("SELECT COALESCE(SUM(area), 0) FROM collection_homes WHERE collection_id = ? AND standard > 0",
-		c.ID).Scan(&rate.Area).Error
-	if err != nil {
-		return rate, fmt.Errorf("add up the areas of collection %s: %w", c.ID, err)
-	}
-	return rate, nil
+	const query = "SELECT COALESCE(SUM(area), 0) FROM collection_homes WHERE collection_id = ? AND standard > 0"
+	area, err := store.Value[quantity.Area](tx, "the areas of collection "+c.ID, query, c.ID)
+	rate.Area = area
+	return rate, err
 }
 
 // ListAreaChanges returns the homes in a fundraising collection (筹资) whose floor area has been corrected, and for which

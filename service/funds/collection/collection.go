@@ -152,8 +152,7 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 			return fault.InvalidField(field+"reason", "请写明免交的原因")
 		}
 		homes[at].ID, homes[at].Reason = store.NewID(), s.Vault.Encrypt(homeReason, e.Reason)
-		now := s.Now()
-		homes[at].ReasonAt = &now
+		homes[at].ReasonAt = new(s.Now())
 		rows[i] = homes[at].CollectionHome
 	}
 	return store.InsertAll(tx, rows)

@@ -108,8 +108,7 @@ func (s *Service) storeAmount(ctx context.Context, tx *gorm.DB, caller model.Cal
 	}
 	// A reason that is only extended still refers to the same owners.
 	if former == "" || !strings.HasPrefix(reason, former) {
-		now := s.Now()
-		h.ReasonAt = &now
+		h.ReasonAt = new(s.Now())
 	}
 	h.Asked = asked
 	h.Reason = s.Vault.Encrypt(homeReason, reason)

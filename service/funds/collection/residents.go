@@ -2,7 +2,6 @@ package collection
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -83,16 +82,12 @@ func (s *Service) ListOwnAmounts(ctx context.Context, caller model.Caller) ([]Ow
 	return amounts, nil
 }
 
-func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAmount, _ error) {
+func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) ([]OwnAmount, error) {
 	// Read the homes first: with a subquery, MariaDB may read every home of the estate.
-	var ties []model.Binding
-	err := tx.Raw("SELECT b.property_id, b.relation FROM "+registry.ActiveBindings+" b WHERE b.resident_id = ? "+
-		"AND b.relation IN ('owner', 'family')", s.Now(), caller.ID).Scan(&ties).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the homes of a resident: %w", err)
-	}
-	if len(ties) == 0 {
-		return nil, nil
+	ties, err := store.All[model.Binding](tx, "the homes of a resident", "SELECT b.property_id, b.relation FROM "+
+		registry.ActiveBindings+" b WHERE b.resident_id = ? AND b.relation IN ('owner', 'family')", s.Now(), caller.ID)
+	if err != nil || len(ties) == 0 {
+		return nil, err
 	}
 	var homes, owned []string
 	for i := range ties {
@@ -101,13 +96,11 @@ func (s *Service) listOwnAmounts(tx *gorm.DB, caller model.Caller) (rows []OwnAm
 			owned = append(owned, ties[i].PropertyID)
 		}
 	}
-	if err := tx.Raw(ownAmounts, homes).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list what a resident is asked for: %w", err)
-	}
+	rows, err := store.All[OwnAmount](tx, "what a resident is asked for", ownAmounts, homes)
 	for i := range rows {
 		rows[i].IsReadOnly = !slices.Contains(owned, rows[i].PropertyID)
 	}
-	return rows, nil
+	return rows, err
 }
 
 // OwnCollection is a collection with those of its homes that a resident may read.

@@ -1,11 +1,10 @@
 package dues
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -49,15 +48,13 @@ SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND NOT ` + isRemainder +
 FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id WHERE `
 )
 
-func listPayments(tx *gorm.DB, where string, args ...any) (rows []*SourcePayment, _ error) {
-	err := tx.Raw(paymentsBySource+where+" GROUP BY v.pledge_id, v.source ORDER BY 1, 2", args...).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("add up the payments to a collection: %w", err)
-	}
+func listPayments(tx *gorm.DB, where string, args ...any) ([]*SourcePayment, error) {
+	query := paymentsBySource + where + " GROUP BY v.pledge_id, v.source ORDER BY 1, 2"
+	rows, err := store.All[*SourcePayment](tx, "the payments to a collection", query, args...)
 	for _, p := range rows {
 		p.Received -= p.Returned
 	}
-	return rows, nil
+	return rows, err
 }
 
 // ListHomePayments returns one home's payments to a collection (筹资), totalled for each source of money, such as cash or
@@ -106,18 +103,14 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 	if err != nil {
 		return nil, err
 	}
-	a := &Account{ByPledge: map[string][]*SourcePayment{}, left: map[model.Source]quantity.Fen{}}
+	a := &Account{left: map[model.Source]quantity.Fen{}}
 	for _, h := range earmarks {
 		if h.CollectionID == c.ID {
 			a.left[h.Source] = h.Amount
 		}
 	}
-	for _, p := range all {
-		a.ByPledge[p.PledgeID] = append(a.ByPledge[p.PledgeID], p)
-		if p.Source != model.InKind {
-			a.Payments = append(a.Payments, p)
-		}
-	}
+	a.ByPledge = slicex.GroupBy(all, func(p *SourcePayment) string { return p.PledgeID })
+	a.Payments = slicex.Filter(all, func(p *SourcePayment) bool { return p.Source != model.InKind })
 	if c.EndedAt == nil || c.OverpaymentsFirst {
 		for _, ofHome := range a.ByPledge {
 			claimOverpayment(ofHome, c.EndedAt != nil)

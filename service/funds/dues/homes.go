@@ -98,14 +98,13 @@ WHERE ` + isStillAsked
 )
 
 // ListHomesInScope returns the homes that the registry has in a collection's scope today, without amounts.
-func ListHomesInScope(tx *gorm.DB, c *model.Collection) (homes []AskedHome, _ error) {
-	if err := tx.Raw(homesInScope, c.ID, c.EstateID, c.ScopeID, c.WithAccessories).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("list the homes in scope %s: %w", c.ScopeID, err)
-	}
+func ListHomesInScope(tx *gorm.DB, c *model.Collection) ([]AskedHome, error) {
+	homes, err := store.All[AskedHome](tx, "the homes in scope "+c.ScopeID, homesInScope, c.ID, c.EstateID, c.ScopeID,
+		c.WithAccessories)
 	for i := range homes {
 		homes[i].CollectionID = c.ID
 	}
-	return homes, nil
+	return homes, err
 }
 
 // ListAskedHomes returns the homes of a published collection with their payments, and the money that the collection has
@@ -134,7 +133,7 @@ func ListHomesWhere(tx *gorm.DB, where clause.Expr) (homes []AskedHome, _ error)
 	if err != nil {
 		return nil, err
 	}
-	byPledge := slicex.GroupBy(payments, func(p *SourcePayment) string { return (*p).PledgeID })
+	byPledge := slicex.GroupBy(payments, func(p *SourcePayment) string { return p.PledgeID })
 	for i := range homes {
 		homes[i].HomeMoney = SumPayments(byPledge[homes[i].ID])
 	}

@@ -46,12 +46,9 @@ UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
 // listEarmarks returns how much money an estate has left, by collection (筹资) and funding source. A balance is the
 // booked receipts less the refunds and expenses whose vouchers are in one of the given stages. The argument without is
 // the id of a voucher to ignore, or empty.
-func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) (rows []earmark, _ error) {
+func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) ([]earmark, error) {
 	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
-	if err := tx.Raw(earmarksOfEstate, args).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("divide the money of estate %s: %w", estateID, err)
-	}
-	return rows, nil
+	return store.All[earmark](tx, "the money of estate "+estateID, earmarksOfEstate, args)
 }
 
 // ReadCollection returns a collection by its id.

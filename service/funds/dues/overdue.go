@@ -1,10 +1,9 @@
 package dues
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/support/access"
@@ -30,14 +29,11 @@ const overdueInArea = "SELECT c.id, c.estate_id FROM collections c WHERE c.area_
 
 // ListOverdue returns the ids of an area's overdue collections by their estates' ids, the first due first.
 func ListOverdue(db *gorm.DB, area string, today quantity.Date) (map[string][]string, error) {
-	var rows []model.Collection
 	values := map[string]any{"area": access.Area(area), "today": today}
-	if err := db.Raw(overdueInArea, values).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the overdue collections of area %s: %w", area, err)
-	}
+	rows, err := store.All[model.Collection](db, "the overdue collections of area "+area, overdueInArea, values)
 	byEstate := map[string][]string{}
 	for i := range rows {
 		byEstate[rows[i].EstateID] = append(byEstate[rows[i].EstateID], rows[i].ID)
 	}
-	return byEstate, nil
+	return byEstate, err
 }

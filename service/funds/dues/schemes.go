@@ -1,11 +1,11 @@
 package dues
 
 import (
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
@@ -45,15 +45,12 @@ FROM collections c WHERE c.estate_id IN ? AND c.stage <> 'cancelled' ORDER BY c.
 // ListEstateCollections returns the collections of some estates by the estates' ids, in one statement. Cancelled
 // collections are left out.
 func ListEstateCollections(db *gorm.DB, estateIDs []string) (map[string]EstateCollections, error) {
-	var rows []EstateCollection
-	if err := db.Raw(collectionsOfEstates, estateIDs).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the collections of %d estates: %w", len(estateIDs), err)
-	}
+	rows, err := store.All[EstateCollection](db, "the collections of estates", collectionsOfEstates, estateIDs)
 	byEstate := map[string]EstateCollections{}
 	for _, row := range rows {
 		byEstate[row.EstateID] = append(byEstate[row.EstateID], row)
 	}
-	return byEstate, nil
+	return byEstate, err
 }
 
 // FindFor reports whether published collections (筹资) already ask the residents for their part of the cost of the

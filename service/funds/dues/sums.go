@@ -126,11 +126,8 @@ JOIN buildings b ON b.id = p.building_id WHERE c.id = ? AND ` + isStillAsked + "
 
 // ReadOrder returns the homes of a published collection in door-to-door order. The caller must not change the result.
 func (s *Sums) ReadOrder(db *gorm.DB, c *model.Collection, now time.Time) ([]ListedHome, error) {
-	return readCached(db, &s.orders, c, now, func() (homes []ListedHome, _ error) {
-		if err := db.Raw(orderOfHomes, c.ID).Scan(&homes).Error; err != nil {
-			return nil, fmt.Errorf("order the homes of collection %s: %w", c.ID, err)
-		}
-		return homes, nil
+	return readCached(db, &s.orders, c, now, func() ([]ListedHome, error) {
+		return store.All[ListedHome](db, "the order of the homes of collection "+c.ID, orderOfHomes, c.ID)
 	})
 }
 
