@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -51,13 +52,17 @@ func (e *Entry) hasOverrides() bool {
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
 	e.Origin = model.ProjectEntered
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		if err := s.fillFromSchemes(ctx, tx, &e); err != nil {
+		// The transaction may be run again, so each attempt fills in its own copy.
+		attempt := e
+		attempt.Money = maps.Clone(e.Money)
+		attempt.Dates = maps.Clone(e.Dates)
+		if err := s.fillFromSchemes(ctx, tx, &attempt); err != nil {
 			return nil, err
 		}
-		if err := s.createProject(ctx, tx, caller, &e); err != nil {
+		if err := s.createProject(ctx, tx, caller, &attempt); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, e.ID)
+		return s.readView(tx, attempt.ID)
 	})
 }
 
