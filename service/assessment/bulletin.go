@@ -2,10 +2,12 @@ package assessment
 
 import (
 	"context"
+	"errors"
 	"io"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -19,8 +21,11 @@ import (
 // points and manual adjustments are included unless the county hides them. It records the printing in the audit log.
 func (s *Service) Bulletin(ctx context.Context, caller model.Caller, p assess.Period, version int, w io.Writer) error {
 	t, err := readFrozen(s.DB.Read(ctx), p, tableArea(caller), version)
-	if err != nil {
+	if errors.Is(err, fault.ErrNotFound) {
 		return ErrNotFrozen
+	}
+	if err != nil {
+		return err
 	}
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,
