@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
 	"gongdi/service/complaints"
@@ -106,14 +107,11 @@ WHERE s.step = 'assign' AND s.at >= @from AND s.at < @until AND c.area_code BETW
 GROUP BY given.department_code`
 
 func (s *Service) countDeadlines(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []sumRow
-	if err := db.Raw(keptCases, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("count what was returned: %w", err)
-	}
+	rows, err := store.All[sumRow](db, "the cases that were returned", keptCases, s.periodBounds(p, area))
 	for _, r := range rows {
 		f.addFact(assess.CasesKept, r.Unit, r.Num, r.Den, staffRoutePrefix+"complaints?department="+r.Unit)
 	}
-	return nil
+	return err
 }
 
 // turnoutOfMotions counts, for each motion whose voting ended in the period, the voters on the roll, those who took
@@ -133,15 +131,12 @@ AND m.area_code BETWEEN @area AND NOT EXISTS (SELECT 1 FROM estates e WHERE e.id
 GROUP BY m.area_code, m.id ORDER BY m.id`
 
 func (s *Service) countVotes(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []sumRow
-	if err := db.Raw(turnoutOfMotions, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("count who took part: %w", err)
-	}
+	rows, err := store.All[sumRow](db, "who took part", turnoutOfMotions, s.periodBounds(p, area))
 	for _, r := range rows {
 		f.addFact(assess.Participation, r.Unit, r.Num, r.Den, staffRoutePrefix+"motions/"+r.ID+"/tally")
 		f.addFact(assess.DoorsReached, r.Unit, r.Reached, r.Den, staffRoutePrefix+"motions/"+r.ID+"/voters")
 	}
-	return nil
+	return err
 }
 
 // plannedMilestones counts each project's milestones that were planned in the period and are completed or overdue, and
@@ -154,10 +149,7 @@ AND (d.actual <> '' OR d.planned < @today AND (p.stopped_on = '' OR d.planned < 
 AND p.area_code BETWEEN @area GROUP BY p.id, p.area_code, p.party ORDER BY p.id`
 
 func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area string) error {
-	var rows []sumRow
-	if err := db.Raw(plannedMilestones, s.periodBounds(p, area)).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("count what was planned of projects: %w", err)
-	}
+	rows, err := store.All[sumRow](db, "the planned milestones of projects", plannedMilestones, s.periodBounds(p, area))
 	for _, r := range rows {
 		for _, unit := range []string{r.Unit, r.Party} {
 			if unit != "" {
@@ -165,7 +157,7 @@ func (s *Service) countProgress(db *gorm.DB, f facts, p assess.Period, area stri
 			}
 		}
 	}
-	return nil
+	return err
 }
 
 // Queries that count the tasks that each community or department had to finish in a period: decisions of joint meetings

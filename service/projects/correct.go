@@ -109,10 +109,9 @@ func (s *Service) ReportRecord(db *gorm.DB, caller model.Caller, id string) (*co
 }
 
 // readLatestReport returns the project's progress report with the latest date, or an empty report if there is none.
-func readLatestReport(db *gorm.DB, projectID string) (r model.ProjectReport, err error) {
+func readLatestReport(db *gorm.DB, projectID string) (model.ProjectReport, error) {
 	const query = "SELECT * FROM project_reports WHERE project_id = ? ORDER BY on_date DESC, made_at DESC, id DESC LIMIT 1"
-	err = db.Raw(query, projectID).Scan(&r).Error
-	return r, wrapError(err, "read the latest report on project "+projectID)
+	return store.Value[model.ProjectReport](db, "the latest report on project "+projectID, query, projectID)
 }
 
 // updateProgress copies the works and payment percentages from a project's latest progress report to the project. It

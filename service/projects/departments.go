@@ -71,9 +71,8 @@ func refuseUnnamed(db *gorm.DB, caller model.Caller, projectID string) error {
 }
 
 func readDepartmentCodes(db *gorm.DB, projectID string) ([]string, error) {
-	var codes []string
-	err := db.Raw("SELECT department FROM project_departments WHERE project_id = ?", projectID).Scan(&codes).Error
-	return codes, wrapError(err, "read the departments of project "+projectID)
+	const query = "SELECT department FROM project_departments WHERE project_id = ?"
+	return store.All[string](db, "the departments of project "+projectID, query, projectID)
 }
 
 // HasDepartment reports whether a department is assigned to the project (参与部门).

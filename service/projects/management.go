@@ -62,14 +62,12 @@ func (s *Service) ReadManagement(ctx context.Context, estateID string) (*Managem
 }
 
 func (s *Service) readManagement(tx *gorm.DB, estateID string) (*Management, error) {
-	var rows []model.EstateManagement
-	if err := tx.Raw("SELECT * FROM estate_managements WHERE estate_id = ?", estateID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read how estate %s is kept: %w", estateID, err)
+	const query = "SELECT * FROM estate_managements WHERE estate_id = ?"
+	stored, err := store.First[model.EstateManagement](tx, "the management of estate "+estateID, query, estateID)
+	if err != nil {
+		return nil, err
 	}
-	k := &Management{}
-	if len(rows) > 0 {
-		k.Management = &rows[0]
-	}
+	k := &Management{Management: stored}
 	votes, err := voting.ListDecided(tx, s.Key, estateID, ManagementSubjects...)
 	if err != nil {
 		return nil, err

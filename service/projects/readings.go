@@ -30,7 +30,7 @@ func listWorksDone(works []model.ProjectWork) []model.WorkDone {
 func storeReading(tx *gorm.DB, r model.ProjectReading, on quantity.Date) error {
 	r.ID = store.NewID()
 	r.OnDate = on
-	return wrapError(tx.Create(&r).Error, "record the values of project "+r.ProjectID)
+	return store.Create(tx, "record the values of project "+r.ProjectID, &r)
 }
 
 // findFirstDay returns the day from which the values count with which a project is entered. Those of finished works
@@ -68,7 +68,7 @@ func (s *Service) recordZone(tx *gorm.DB, key zoneKey, shared Budget, firstDay q
 	if earlier == 0 {
 		r.OnDate = quantity.Earliest(firstDay, r.OnDate)
 	}
-	return wrapError(tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error, "record the budget of a zone")
+	return store.Create(tx.Clauses(clause.OnConflict{UpdateAll: true}), "record the budget of a zone", &r)
 }
 
 // BackfillReadings gives a first reading to the projects and zones that were stored before 0.8.0. Their values count

@@ -90,13 +90,6 @@ func (s *Service) Reports(ctx context.Context, projectID string, offset, limit i
 	return rows, total, err
 }
 
-func wrapError(err error, doing string) error {
-	if err == nil {
-		return nil
-	}
-	return fmt.Errorf("%s: %w", doing, err)
-}
-
 // CheckReport returns fault.ErrNotFound unless the progress report belongs to the project.
 func (s *Service) CheckReport(ctx context.Context, projectID, id string) error {
 	const query = "SELECT id FROM project_reports WHERE project_id = ? AND id = ?"
@@ -284,9 +277,7 @@ ORDER BY d.on_date, b.sort_key, u.sort_key, d.id LIMIT 200`
 
 // Days lists up to 1,000 of a project's scheduled work days (施工安排) from today on. A stopped project has none.
 func (s *Service) Days(ctx context.Context, projectID string) ([]Day, error) {
-	var rows []Day
-	err := s.DB.Read(ctx).Raw(daysOf, projectID, quantity.DateOf(s.Now())).Scan(&rows).Error
-	return rows, wrapError(err, "list the days of project "+projectID)
+	return store.All[Day](s.DB.Read(ctx), "the days of project "+projectID, daysOf, projectID, quantity.DateOf(s.Now()))
 }
 
 // Site is the residents' view of the renewal works in their estate.

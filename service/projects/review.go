@@ -120,7 +120,7 @@ func (s *Service) saveReview(tx *gorm.DB, caller model.Caller, projectID string,
 		EnteredAt: s.Now(),
 	}
 	if before == nil {
-		return wrapError(tx.Create(&row).Error, "store the residents' review of project "+projectID)
+		return store.Create(tx, "store the residents' review of project "+projectID, &row)
 	}
 	if err := tx.Select("*").Updates(&row).Error; err != nil {
 		return fmt.Errorf("replace the residents' review of project %s: %w", projectID, err)
@@ -145,12 +145,12 @@ func (s *Service) ReadReview(ctx context.Context, caller model.Caller, v *View) 
 }
 
 func (s *Service) readReview(db *gorm.DB, caller model.Caller, projectID string) (*Review, error) {
-	var row model.ResidentReview
-	err := db.Raw("SELECT * FROM resident_reviews WHERE project_id = ?", projectID).Scan(&row).Error
-	if err != nil || row.ProjectID == "" {
-		return nil, wrapError(err, "read the residents' review of project "+projectID)
+	const query = "SELECT * FROM resident_reviews WHERE project_id = ?"
+	row, err := store.First[model.ResidentReview](db, "the residents' review of project "+projectID, query, projectID)
+	if row == nil {
+		return nil, err
 	}
-	review := &Review{ReviewResult: newReviewResult(row)}
+	review := &Review{ReviewResult: newReviewResult(*row)}
 	if !caller.May(model.RevealPerson) || row.Names == "" {
 		return review, nil
 	}
@@ -160,7 +160,10 @@ func (s *Service) readReview(db *gorm.DB, caller model.Caller, projectID string)
 	}
 	review.Names = strings.Split(names, "\n")
 	review.Opinion, err = s.Vault.Decrypt(reviewOpinion, row.Opinion)
-	return review, wrapError(err, "decrypt the representatives' opinion of project "+projectID)
+	if err != nil {
+		return nil, fmt.Errorf("decrypt the representatives' opinion of project %s: %w", projectID, err)
+	}
+	return review, nil
 }
 
 // PrintReview writes the form on which the residents' representatives sign their opinion of a project's finished works

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -89,27 +90,27 @@ const setStop = "UPDATE projects SET stopped_on = ?, stop_id = ?, updated_at = ?
 func stopProject(r *endings.Run) error {
 	r.Describe("项目自%s起终止，不再办理步骤、报送进度；已有记录保留，小区可以重新立项", r.HappenedOn.Words())
 	r.Describe("整改期限不再提醒；终止时尚未到期的节点不计入考核")
-	return wrapError(r.Tx.Exec(setStop, r.HappenedOn, r.ID, r.Now, r.SubjectID).Error, "stop project "+r.SubjectID)
+	return store.Exec(r.Tx, "stop project "+r.SubjectID, setStop, r.HappenedOn, r.ID, r.Now, r.SubjectID)
 }
 
 func resumeProject(r *endings.Run) error {
 	r.Describe("项目恢复办理，整改期限和节点照原定日期提醒、考核")
-	err := r.Tx.Exec(setStop, "", "", r.Now, r.SubjectID).Error
+	err := store.Exec(r.Tx, "resume project "+r.SubjectID, setStop, "", "", r.Now, r.SubjectID)
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return ErrSucceeded
 	}
-	return wrapError(err, "resume project "+r.SubjectID)
+	return err
 }
 
 // notifyOfComingDays tells residents that a project's scheduled work days (施工安排), from today on, are cancelled because
 // the project was terminated. If the termination is reverted, it tells them that the days apply again. It deletes no
 // rows: lists just omit the cancelled days.
 func (s *Service) notifyOfComingDays(r *endings.Run) error {
-	var days []model.ProjectDay
-	err := r.Tx.Raw("SELECT * FROM project_days WHERE project_id = ? AND on_date >= ? ORDER BY on_date, id",
-		r.SubjectID, quantity.DateOf(r.Now)).Scan(&days).Error
+	days, err := store.All[model.ProjectDay](r.Tx, "the days of project "+r.SubjectID,
+		"SELECT * FROM project_days WHERE project_id = ? AND on_date >= ? ORDER BY on_date, id",
+		r.SubjectID, quantity.DateOf(r.Now))
 	if err != nil || len(days) == 0 {
-		return wrapError(err, "list the days of project "+r.SubjectID)
+		return err
 	}
 	change, words := dayCancelled, "取消"
 	if r.Status == model.EndingReverted {

@@ -84,9 +84,8 @@ func (s *Service) findSameDay(tx *gorm.DB, d *model.ProjectDay) ([]model.Project
 	if err := placeDay(tx, d.EstateID, d); err != nil {
 		return nil, err
 	}
-	var days []model.ProjectDay
-	err := tx.Raw(s.DB.Locked(sameDay), d.ProjectID, d.OnDate, d.BuildingID, d.UnitID).Scan(&days).Error
-	return days, wrapError(err, "find the work day to replace")
+	return store.All[model.ProjectDay](tx, "the work day to replace", s.DB.Locked(sameDay),
+		d.ProjectID, d.OnDate, d.BuildingID, d.UnitID)
 }
 
 // CheckDay returns a not-found error unless id names a scheduled day of construction work (施工安排) that belongs to the

@@ -63,7 +63,7 @@ WHERE zone = ? AND street_code = ?`
 // afterwards.
 func outdateZonePaid(tx *gorm.DB, p *model.Project) error {
 	const update = "UPDATE zone_budgets SET paid_outdated = TRUE WHERE zone = ? AND street_code = ? AND paid IS NOT NULL"
-	return wrapError(tx.Exec(update, p.Zone, p.StreetCode).Error, "outdate the share paid of a zone")
+	return store.Exec(tx, "outdate the share paid of a zone", update, p.Zone, p.StreetCode)
 }
 
 // adoptAgreedPaid refreshes the stored payment progress (支付进度, the percentage of the budget paid out) of the named

@@ -217,8 +217,11 @@ func (s *Service) dropEmptyZone(tx *gorm.DB, left *model.Project) error {
 	const drop = `DELETE FROM zone_budgets WHERE zone = @zone AND street_code = @street
 AND NOT EXISTS (SELECT 1 FROM projects WHERE zone = @zone AND street_code = @street)`
 	dropped := tx.Exec(drop, map[string]any{"zone": left.Zone, "street": left.StreetCode})
-	if dropped.Error != nil || dropped.RowsAffected == 0 {
-		return wrapError(dropped.Error, "delete the budget of an empty zone")
+	if dropped.Error != nil {
+		return fmt.Errorf("delete the budget of an empty zone: %w", dropped.Error)
+	}
+	if dropped.RowsAffected == 0 {
+		return nil
 	}
 	return s.recordZone(tx, zoneKey{left.StreetCode, left.Zone}, Budget{}, "")
 }

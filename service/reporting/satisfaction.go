@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/support/access"
@@ -71,14 +72,9 @@ func (s *Service) countRounds(ctx context.Context, all []*model.Survey) ([]int, 
 		earlier[i] = v.FollowsID
 	}
 	for round := 2; round <= mostRounds && cmp.Or(earlier...) != ""; round++ {
-		var rows []struct{ ID, FollowsID string }
-		err := s.DB.Read(ctx).Raw("SELECT id, follows_id FROM surveys WHERE id IN ?", earlier).Scan(&rows).Error
+		follows, err := store.ReadNames(s.DB.Read(ctx), "SELECT id, follows_id FROM surveys WHERE id IN ?", earlier)
 		if err != nil {
 			return nil, fmt.Errorf("find the rounds of surveys: %w", err)
-		}
-		follows := map[string]string{}
-		for _, row := range rows {
-			follows[row.ID] = row.FollowsID
 		}
 		for i, id := range earlier {
 			if before, found := follows[id]; found {

@@ -119,12 +119,9 @@ func (s *Service) searchKind(ctx context.Context, caller model.Caller, q Query) 
 	return s.readHits(ctx, q, query, args...)
 }
 
-func (s *Service) readHits(ctx context.Context, q Query, query string, args ...any) (hits []Hit, _ error) {
-	err := s.DB.Read(ctx).Raw(query+" LIMIT ? OFFSET ?", append(args, q.Limit, q.Offset)...).Scan(&hits).Error
-	if err != nil {
-		return nil, fmt.Errorf("search for a %s: %w", q.Kind, err)
-	}
-	return hits, nil
+func (s *Service) readHits(ctx context.Context, q Query, query string, args ...any) ([]Hit, error) {
+	return store.All[Hit](s.DB.Read(ctx), fmt.Sprint("the hits of kind ", q.Kind), query+" LIMIT ? OFFSET ?",
+		append(args, q.Limit, q.Offset)...)
 }
 
 func (s *Service) searchEstates(ctx context.Context, caller model.Caller, q Query) ([]Hit, error) {
