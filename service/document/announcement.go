@@ -156,10 +156,8 @@ func (s *sheet) drawFigures(r *Result) {
 
 func (a *announcement) drawMotion() {
 	r := a.r
-	scope, what := "表决范围", "表决事项"
-	if r.isPoll() {
-		scope, what = "征询范围", "征询事项"
-	}
+	scope := r.chooseWords("表决范围", "征询范围")
+	what := r.chooseWords("表决事项", "征询事项")
 	a.drawHeading(what)
 	names := []fact{{"事项名称", r.Title}, {scope, r.Scope}, {"召集人", r.Convener}}
 	a.drawFacts(append(names, r.ruleFacts()...)...)

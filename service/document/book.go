@@ -270,11 +270,7 @@ func (t *bookSheet) merge(column, columns, rows int) {
 
 // emptyCells returns cells with the same styles as the given ones but no values.
 func emptyCells(cells []any) []any {
-	out := make([]any, len(cells))
-	for i, c := range cells {
-		out[i] = excelize.Cell{StyleID: c.(excelize.Cell).StyleID}
-	}
-	return out
+	return slicex.Map(cells, func(c any) any { return excelize.Cell{StyleID: c.(excelize.Cell).StyleID} })
 }
 
 const (

@@ -2,6 +2,7 @@ package document
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
 	"gongdi/model/quantity"
@@ -148,10 +149,7 @@ func (r *Result) requirementTable() table {
 // voters and the turnout rate appear only if some row has that number. The table does not show how people voted: if few
 // homes made a choice, their total floor area could identify them.
 func (r *Result) partTable(head string, parts []BreakdownRow) table {
-	rolled := false
-	for _, p := range parts {
-		rolled = rolled || p.Roll.Heads > 0
-	}
+	rolled := slices.ContainsFunc(parts, func(p BreakdownRow) bool { return p.Roll.Heads > 0 })
 	t := table{columns: []column{{head, 4, centred}}}
 	if rolled {
 		t.columns = append(t.columns, column{"名册", 4, centred}, column{"参与", 4, centred}, column{"参与率", 4, centred})

@@ -40,10 +40,7 @@ type PaperDoubts struct {
 // It also gives the numbers of phone answers that staff replaced or retracted, and of ballots that owners denied.
 func (r *Result) describeStaffPapers() string {
 	p := r.Doubts
-	entered := "计入的票中，%d份由工作人员按表决票录入"
-	if r.isPoll() {
-		entered = "计入的回答中，%d份由工作人员按征询表录入"
-	}
+	entered := r.chooseWords("计入的票中，%d份由工作人员按表决票录入", "计入的回答中，%d份由工作人员按征询表录入")
 	return fmt.Sprintf(entered+"，其中%d份没有扫描件；手机作答被工作人员改录或撤回的%d份，录入后被业主否认的%d份。",
 		p.Counted, p.Unscanned, p.Replaced, p.AllDenied) + r.describeSpotCheck()
 }

@@ -64,10 +64,7 @@ func (a *announcement) drawRemarks() {
 // homeUnit returns the measure word for homes: 户 in a willingness poll, and 套 in an owners' vote, which must
 // distinguish homes from voters.
 func (r *Result) homeUnit() string {
-	if r.isPoll() {
-		return "户"
-	}
-	return "套"
+	return r.chooseWords("套", "户")
 }
 
 func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {

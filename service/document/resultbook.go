@@ -103,10 +103,7 @@ func (b *book) writeParts(name, head string, r *Result, parts []BreakdownRow) {
 	if r.hasSelection() {
 		agree, oppose = "同意或作出选择", "不同意或都不同意"
 	}
-	heads := "人数"
-	if r.isPoll() {
-		heads = "户数"
-	}
+	heads := r.chooseWords("人数", "户数")
 	addCounts := func(names ...string) {
 		for _, name := range names {
 			fields = append(fields, Head{name + heads, 10}, Head{name + "面积（㎡）", 13})

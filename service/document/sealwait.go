@@ -51,10 +51,7 @@ func (r *Result) listWaitFacts() (facts []fact) {
 		}
 		facts = append(facts, fact{"逾期登记", text + "理由：" + late.Reason})
 	}
-	who := "两名工作人员"
-	if r.isPoll() {
-		who = "工作人员"
-	}
+	who := r.chooseWords("两名工作人员", "工作人员")
 	for _, w := range r.Wait.WriteOffs {
 		facts = append(facts, fact{"核销", fmt.Sprintf("收票登记中有%d张没有录入，经%s确认核销。理由：%s", w.Sheets, who, w.Reason)})
 	}

@@ -49,21 +49,14 @@ func (r *Result) newWallSheet(paper string, issued time.Time) *wallSheet {
 		w.banner = []string{r.Caveat}
 		w.add(indented, r.CaveatText+r.describeEffect()+"，其原有内容列出备查。")
 	}
-	if r.isPoll() {
-		w.add(flush, r.Scope+"全体居民：")
-	} else {
-		w.add(flush, r.Scope+"全体业主：")
-	}
+	w.add(flush, r.Scope+r.chooseWords("全体业主：", "全体居民："))
 	return w
 }
 
 // newCancelNotice builds the posted notice that says that a motion was cancelled, and why (表决取消公告).
 func (r *Result) newCancelNotice() *wallSheet {
 	w := r.newWallSheet("取消公告", r.Period.Cancelled)
-	what := "表决"
-	if r.isPoll() {
-		what = "意愿征询"
-	}
+	what := r.chooseWords("表决", "意愿征询")
 	w.add(indented, fmt.Sprintf("%s在%s范围内组织的%s已于%s取消，没有结果，已经提交的意见不计票。", r.Convener, r.Scope, what, w.day))
 	w.addFacts(fact{"取消原因", r.Period.CancelReason})
 	w.add(subhead, "原定事项")

@@ -138,6 +138,14 @@ func (p Participation) Words() string {
 
 func (r *Result) isPoll() bool { return r.Kind == Willingness }
 
+// chooseWords returns ofPoll if r is the result of a willingness poll (意愿征询), and ofVote otherwise.
+func (r *Result) chooseWords(ofVote, ofPoll string) string {
+	if r.isPoll() {
+		return ofPoll
+	}
+	return ofVote
+}
+
 // explainOutcome returns the sentence that explains a vote's outcome, for example which requirements a failed motion
 // did not meet.
 func (r *Result) explainOutcome() string {
@@ -166,10 +174,7 @@ func (r *Result) explainOutcome() string {
 
 // verdictText returns the headline of a vote's outcome, such as 表决结果：通过.
 func (r *Result) verdictText() string {
-	name := "表决结果"
-	if r.isPoll() {
-		name = "征询结果"
-	}
+	name := r.chooseWords("表决结果", "征询结果")
 	return name + "：" + r.outcomeText()
 }
 
