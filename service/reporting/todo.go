@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
@@ -97,23 +98,12 @@ FROM paper_readings x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.i
 JOIN roll_voters v ON v.motion_id = x.motion_id AND v.id = x.voter_id AND v.unconfirmed = x.version
 WHERE x.entered_by = @staff AND m.area_code BETWEEN @area AND +m.stage = 'published'
 GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
-	rollReports = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
+	// inMotion counts the rows of a table by motion. Its arguments are the table and a condition on its rows.
+	inMotion = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 COUNT(*) AS count, 0 AS overdue
-FROM roll_reports x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND x.status = 'open'
+FROM %s x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
+WHERE m.area_code BETWEEN @area AND %s
 GROUP BY m.id, m.title, e.id, e.name ORDER BY e.name, m.id`
-	corrections = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
-COUNT(*) AS count, 0 AS overdue
-FROM roll_corrections x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND +m.stage = 'published' AND x.status = 'proposed'
-AND x.proposed_by <> @staff
-GROUP BY m.id, m.title, e.id, e.name
-ORDER BY e.name, m.id`
-	evidenceRequests = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
-COUNT(*) AS count, 0 AS overdue
-FROM evidence_requests x JOIN motions m ON m.id = x.motion_id JOIN estates e ON e.id = m.estate_id
-WHERE m.area_code BETWEEN @area AND x.status = 'open' GROUP BY m.id, m.title, e.id, e.name
-ORDER BY e.name, m.id`
 	votesOnHold = `SELECT m.id AS motion_id, m.title, e.id AS estate_id, e.name AS estate, '' AS building,
 1 AS count, CASE WHEN m.closes_at <= @now THEN 1 ELSE 0 END AS overdue,
 (m.hold_reason = 'outage' AND ` + isPoll + `) AS on_board
@@ -215,9 +205,13 @@ var workKinds = []workKind{
 	{"grants", "纸质委托书待审核", "/grants?status=pending", model.CheckPaper, grantsPending},
 	{"disputes", "共有人争议待处理", "/motions/{id}/disputes", model.CheckPaper, disputesOpen},
 	{"paper_readings", "纸质票复核不一致，待更正", "/motions/{id}/readings", model.EnterPaper, readingsOpen},
-	{"roll_reports", "名册异议待答复", "/motions/{id}/roll-reports", model.DraftMotions, rollReports},
-	{"roll_corrections", "名册更正待复核", "/motions/{id}/roll-corrections", model.ConductMotions, corrections},
-	{"evidence_requests", "核验材料申请待答复", "/motions/{id}/evidence-requests", model.AnswerEvidence, evidenceRequests},
+	{"roll_reports", "名册异议待答复", "/motions/{id}/roll-reports", model.DraftMotions,
+		fmt.Sprintf(inMotion, "roll_reports", "x.status = 'open'")},
+	{"roll_corrections", "名册更正待复核", "/motions/{id}/roll-corrections", model.ConductMotions,
+		fmt.Sprintf(inMotion, "roll_corrections",
+			"+m.stage = 'published' AND x.status = 'proposed' AND x.proposed_by <> @staff")},
+	{"evidence_requests", "核验材料申请待答复", "/motions/{id}/evidence-requests", model.AnswerEvidence,
+		fmt.Sprintf(inMotion, "evidence_requests", "x.status = 'open'")},
 	{"objections", "公示异议待处理", "/objections", model.WriteNotices, objectionsOpen},
 	{"suggestions", "居民建议待答复", "/notices", model.WriteNotices, suggestionsOpen},
 	{"notices_unreviewed", "公告待审核", "/notices", model.WriteNotices,
@@ -310,9 +304,7 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 			return nil, err
 		}
 	}
-	for _, job := range t.Jobs {
-		t.Total += job.Count
-	}
+	t.Total = slicex.Sum(t.Jobs, func(job Job) int64 { return job.Count })
 	if !caller.Role.May(model.ReadComplaints) {
 		return t, nil
 	}
