@@ -191,9 +191,7 @@ func (h *handlers) offerOtherHomes(ctx context.Context, r homeReader, body *home
 }
 
 func addTaskSteps(_ context.Context, _ homeReader, body *homeBody) error {
-	for _, task := range body.Waiting {
-		body.Next = append(body.Next, newTaskStep(task))
-	}
+	body.Next = append(body.Next, slicex.Map(body.Waiting, newTaskStep)...)
 	return nil
 }
 

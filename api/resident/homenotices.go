@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 )
@@ -68,9 +69,7 @@ func (h *handlers) addNotices(ctx context.Context, r homeReader, body *homeBody)
 		return err
 	}
 	body.Notices.Total = total
-	for _, n := range others {
-		body.Notices.Items = append(body.Notices.Items, newCurrentNotice(&n))
-	}
+	body.Notices.Items = slicex.Map(others, newCurrentNotice)
 	return nil
 }
 
@@ -85,13 +84,11 @@ func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *hom
 	if err := h.Voting.MarkNoticeTitles(ctx, posted); err != nil {
 		return err
 	}
-	for _, n := range posted {
-		body.PostedNotices = append(body.PostedNotices, newCurrentNotice(&n))
-	}
+	body.PostedNotices = slicex.Map(posted, newCurrentNotice)
 	return nil
 }
 
-func newCurrentNotice(n *model.Notice) currentNotice {
+func newCurrentNotice(n model.Notice) currentNotice {
 	return currentNotice{ID: n.ID, Title: roster.MaskNumbersIn(n.Title), Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
 		From: n.HappensFrom, Until: n.HappeningEnd()}
 }

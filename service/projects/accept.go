@@ -31,13 +31,13 @@ var (
 
 // Acceptance is the input for recording a project's final inspection (验收), and the report and handover that follow it.
 type Acceptance struct {
-	On         quantity.Date
-	Result     model.AcceptanceResult
-	Opinion    string
-	ReportedOn quantity.Date // the day of the report to the county government office (县政府办公室)
-	HandedOn   quantity.Date // the day of the handover to the street office
-	Receiver   string
-	Review     *NewReview // the residents' representatives' review; nil leaves the stored one unchanged
+	On         quantity.Date          `json:"on" format:"date"`
+	Result     model.AcceptanceResult `json:"result" enum:"@acceptance_result"`
+	Opinion    string                 `json:"opinion,omitempty" maxLength:"2000"`
+	ReportedOn quantity.Date          `json:"reported_on,omitempty" format:"date" doc:"the day on which the acceptance was reported to the county government office (县政府办公室)"`
+	HandedOn   quantity.Date          `json:"handed_over_on,omitempty" format:"date" doc:"the day on which the estate was handed over to the street"`
+	Receiver   string                 `json:"receiver,omitempty" maxLength:"100" doc:"the office or section that took over the estate"`
+	Review     *NewReview             `json:"representatives,omitempty" doc:"the residents' representatives at the acceptance and their opinion, which street or community staff enter; unchanged if omitted"`
 }
 
 // checkDays rejects an inspection, report or handover date that is in the future or before the inspection.
@@ -238,10 +238,7 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 		}
 	}
 	p.Papers = slicex.Map(papers, func(one Paper) string { return one.Title })
-	for _, d := range v.Steps {
-		if d.PassReason == "" {
-			continue
-		}
+	for _, d := range v.ListWaivers() {
 		word := document.CountyWaiver{Step: project.StepNames[d.Step], On: quantity.DateOf(d.DoneAt), Reason: d.PassReason}
 		word.Lacked = slicex.Map(d.Lacked, func(gap project.Gap) string { return gap.Message })
 		p.CountyWords = append(p.CountyWords, word)

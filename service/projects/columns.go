@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -236,13 +237,10 @@ func agreementColumns(name, unit string, of func(*Consents) project.Consent) []c
 
 // describeWaivers returns the steps whose conditions the county waived (放行), each with the reason, as one text.
 func describeWaivers(v *View) string {
-	var out []string
-	for _, d := range v.Steps {
-		if d.PassReason != "" {
-			out = append(out, project.StepNames[d.Step]+"："+d.PassReason)
-		}
-	}
-	return strings.Join(out, "；")
+	waivers := slicex.Map(v.ListWaivers(), func(d model.ProjectStep) string {
+		return project.StepNames[d.Step] + "：" + d.PassReason
+	})
+	return strings.Join(waivers, "；")
 }
 
 func valueOrNil(n *int) any {

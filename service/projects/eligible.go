@@ -205,9 +205,7 @@ func (s *Service) readCandidate(tx *gorm.DB, estateID string) (*Candidate, error
 		if err != nil {
 			return nil, err
 		}
-		for _, f := range papers {
-			c.Points[i].Files = append(c.Points[i].Files, f.ID)
-		}
+		c.Points[i].Files = slicex.Map(papers, func(f model.File) string { return f.ID })
 	}
 	return c, nil
 }
@@ -220,10 +218,10 @@ func FindingPapers(estateID string, aspect project.Aspect) model.About {
 // NewFinding is the input for staff's finding on one eligibility condition (排查记录). The answer Unknown deletes the
 // finding.
 type NewFinding struct {
-	Aspect project.Aspect
-	Answer project.Answer
-	Words  string
-	Files  []string
+	Aspect project.Aspect `json:"aspect" enum:"poor_conditions,facilities_missing,worn,management_missing,strong_complaints,shanty_town,rebuilding,self_built,urban_village"`
+	Answer project.Answer `json:"answer" enum:"@finding" doc:"the answer to the condition; unknown withdraws an earlier finding"`
+	Words  string         `json:"words,omitempty" maxLength:"500" doc:"the evidence for the finding, as text; required if answer is yes or no"`
+	Files  []string       `json:"file_ids,omitempty" maxItems:"20"`
 }
 
 // RecordFindings stores staff's findings on an estate's eligibility (排查记录). Findings on other conditions are unchanged.

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -85,10 +86,7 @@ func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) er
 			}
 			if _, there := at[l.Code]; !there {
 				at[l.Code] = len(e.Works)
-				class, known := classOf[l.ClassCode]
-				if !known {
-					class = model.ClassComplete
-				}
+				class := cmp.Or(classOf[l.ClassCode], model.ClassComplete)
 				e.Works = append(e.Works, model.ProjectWork{Class: class, Item: l.Name, Unit: l.Unit})
 			}
 			e.Works[at[l.Code]].Quantity += l.Quantity

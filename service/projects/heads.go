@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/workbook"
 	"gongdi/model/rule/roster"
 )
@@ -150,11 +151,7 @@ func (r *ledgerReader) takeRow(sheet string, row workbook.Row, wide []workbook.C
 }
 
 func cellWords(cells []workbook.Cell) []string {
-	out := make([]string, len(cells))
-	for i, c := range cells {
-		out[i] = c.TypedText()
-	}
-	return out
+	return slicex.Map(cells, workbook.Cell.TypedText)
 }
 
 // considerHeader tries to read a spreadsheet row as the column headings of a project ledger (项目台账) or of a list of work

@@ -67,12 +67,11 @@ func snapshotProject(v, other *View) (values corrections.Snapshot) {
 	return values
 }
 
-func describeWorks(v *View) (lines []string) {
-	for _, w := range v.Works {
-		lines = append(lines, fmt.Sprintf("%s（%s，计划 %s，完成 %s %s）", w.Item, model.WorkClasses[w.Class],
-			w.Planned(), w.Finished(), w.Unit))
-	}
-	return lines
+func describeWorks(v *View) []string {
+	return slicex.Map(v.Works, func(w model.ProjectWork) string {
+		return fmt.Sprintf("%s（%s，计划 %s，完成 %s %s）", w.Item, model.WorkClasses[w.Class],
+			w.Planned(), w.Finished(), w.Unit)
+	})
 }
 
 func snapshotFindings(c *Candidate) (values corrections.Snapshot) {

@@ -1,6 +1,7 @@
 package projects
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -177,12 +178,8 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	row.StreetCode = held.StreetCode
 	row.Origin = held.Origin
 	row.Result, row.Opinion, row.ReportedOn, row.Receiver = held.Result, held.Opinion, held.ReportedOn, held.Receiver
-	if row.Number == "" {
-		row.Number = held.Number
-	}
-	if row.Name == "" {
-		row.Name = held.Name
-	}
+	row.Number = cmp.Or(row.Number, held.Number)
+	row.Name = cmp.Or(row.Name, held.Name)
 	row.ResponsiblePerson = s.encryptPerson(e.ResponsiblePerson)
 	row.NumberSlot = held.NumberSlot
 	if row.Number != held.Number {

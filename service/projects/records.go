@@ -159,9 +159,7 @@ func (r *records) addManagement(p *project.Progress) error {
 		}
 		k.applyVotes(votes, r.outside[p.EstateID])
 	}
-	for _, b := range r.bodies[p.EstateID] {
-		k.Bodies = append(k.Bodies, Body{ResidentBody: b})
-	}
+	k.Bodies = slicex.Map(r.bodies[p.EstateID], func(b model.ResidentBody) Body { return Body{ResidentBody: b} })
 	p.Unmanaged = k.whyUnsettled(p.Today)
 	return nil
 }

@@ -13,11 +13,6 @@ import (
 var StepStageNames = map[project.Step]string{project.Survey: "摸底和意愿", project.Design: "方案和表决",
 	project.Construction: "施工", project.Acceptance: "验收", project.Evaluation: "评估"}
 
-// stepOfStage maps each displayed stage (阶段) of a running project to the project step whose completion ends that stage.
-var stepOfStage = map[project.Stage]project.Step{project.StageScheme: project.Design, project.StageVote: project.Design,
-	project.StageWorks: project.Construction, project.StageAcceptance: project.Acceptance,
-	project.StageEvaluation: project.Evaluation}
-
 // Completion describes a project step that the caller can mark as complete. Awaits lists the codes of the conditions
 // that must be met first.
 type Completion struct {
@@ -42,14 +37,12 @@ func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View
 		return ProjectStage{}, err
 	}
 	standing := ProjectStage{Way: project.FindWay(progress)}
-	standing.Step = stepOfStage[standing.Stage]
+	standing.Step = standing.Stage.Step()
 	step := v.CurrentStep()
 	collectsFirst := step == project.Design && progress.OwesCollection()
 	if step != "" && v.StoppedOn == "" && !collectsFirst && caller.May(model.CompleteSteps) {
 		standing.Completion = &Completion{ProjectID: v.ID, Step: step, Words: project.ConfirmWords[step]}
-		for _, gap := range progress.Missing(step) {
-			standing.Completion.Awaits = append(standing.Completion.Awaits, gap.Code)
-		}
+		standing.Completion.Awaits = slicex.Map(progress.Missing(step), func(gap project.Gap) string { return gap.Code })
 	}
 	return standing, nil
 }

@@ -88,11 +88,16 @@ func (v *View) Planned(group model.MoneyGroup) quantity.Fen {
 	return sum
 }
 
+// ListWaivers returns the completed steps whose unmet conditions the county waived (放行).
+func (v *View) ListWaivers() []model.ProjectStep {
+	return slicex.Filter(v.Steps, func(d model.ProjectStep) bool { return d.PassReason != "" })
+}
+
 // Filter selects projects from the project ledger. An empty field matches all projects.
 type Filter struct {
-	BatchYear int
-	EstateID  string
-	Step      project.Step
+	BatchYear int          `query:"batch_year" minimum:"0" maximum:"9999"`
+	EstateID  string       `query:"estate_id" maxLength:"64"`
+	Step      project.Step `query:"step" enum:"@project_step" doc:"returns only the projects that are currently at this step"`
 }
 
 const (

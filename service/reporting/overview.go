@@ -330,11 +330,7 @@ func firstMotions(motions []*motionFigures, order func(a, b *motionFigures) int)
 }
 
 func funnelsAt(motions []*motionFigures, now time.Time) []Funnel {
-	funnels := make([]Funnel, len(motions))
-	for i, m := range motions {
-		funnels[i] = m.funnelAt(now)
-	}
-	return funnels
+	return slicex.Map(motions, func(m *motionFigures) Funnel { return m.funnelAt(now) })
 }
 
 // notYetPassed returns the motions that the overview page (总览) treats as not passed yet: every open motion, and the

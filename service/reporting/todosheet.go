@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -138,16 +139,13 @@ func (s *Service) doorsOf(ctx context.Context, caller model.Caller, m *model.Mot
 	if err != nil {
 		return err
 	}
-	for doors := range slices.Chunk(all, store.IDsAtOnce) {
-		ids := make([]string, 0, len(doors))
-		for _, d := range doors {
-			ids = append(ids, d.ID)
-		}
+	for some := range slices.Chunk(all, store.IDsAtOnce) {
+		ids := slicex.Map(some, func(d doors.Door) string { return d.ID })
 		reached, err := s.Voting.Doors.ReadDoorRecords(ctx, m.ID, ids)
 		if err != nil {
 			return err
 		}
-		for _, d := range doors {
+		for _, d := range some {
 			if counted[d.ID] != "" {
 				list.addWork(d.Building, kind.title, doorHeads, d.Unit, jobs.JoinHomes(d), d.OwnersMasked,
 					doorWords(kind.of, reached[d.ID]), "", "")

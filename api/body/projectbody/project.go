@@ -4,6 +4,7 @@ package projectbody
 import (
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -21,11 +22,9 @@ type WorkBody struct {
 
 // Works converts a project's work items to their response bodies.
 func Works(of []model.ProjectWork) []WorkBody {
-	out := make([]WorkBody, 0, len(of))
-	for _, w := range of {
-		out = append(out, WorkBody{w.Class, w.Item, w.Unit, w.Quantity, w.Done})
-	}
-	return out
+	return slicex.Map(of, func(w model.ProjectWork) WorkBody {
+		return WorkBody{w.Class, w.Item, w.Unit, w.Quantity, w.Done}
+	})
 }
 
 // MilestoneBody holds the planned and actual dates of a project milestone.

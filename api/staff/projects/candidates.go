@@ -114,25 +114,17 @@ func (h *handlers) showEligibility(ctx context.Context, in *struct {
 	return answer, err
 }
 
-type findingRequest struct {
-	Aspect project.Aspect `json:"aspect" enum:"poor_conditions,facilities_missing,worn,management_missing,strong_complaints,shanty_town,rebuilding,self_built,urban_village"`
-	Answer project.Answer `json:"answer" enum:"@finding" doc:"the answer to the condition; unknown withdraws an earlier finding"`
-	Words  string         `json:"words,omitempty" maxLength:"500" doc:"the evidence for the finding, as text; required if answer is yes or no"`
-	Files  []string       `json:"file_ids,omitempty" maxItems:"20"`
-}
-
 func (h *handlers) recordFindings(ctx context.Context, estate *model.Estate, in *struct {
 	ID   string `path:"id"`
 	Body struct {
-		Findings []findingRequest `json:"findings" minItems:"1" maxItems:"20"`
+		Findings []projects.NewFinding `json:"findings" minItems:"1" maxItems:"20"`
 	}
 }) (*api.Body[candidateBody], error) {
-	found := make([]projects.NewFinding, 0, len(in.Body.Findings))
-	for _, f := range in.Body.Findings {
-		if f.Answer == "unknown" {
-			f.Answer = project.Unknown
+	found := in.Body.Findings
+	for i := range found {
+		if found[i].Answer == "unknown" {
+			found[i].Answer = project.Unknown
 		}
-		found = append(found, projects.NewFinding(f))
 	}
 	return answerWithCandidate(h.Projects.RecordFindings(ctx, api.Caller(ctx), estate, found))
 }

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/committees"
@@ -139,7 +140,7 @@ func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, i
 	b := in.Body
 	for _, service := range b.Services {
 		if n := len([]rune(service)); n == 0 || n > 50 {
-			return nil, invalidField("body.services", "每项服务 1 至 50 个字")
+			return nil, fault.InvalidField("body.services", "每项服务 1 至 50 个字")
 		}
 	}
 	return answerWithManagement(h.Projects.SetManagement(ctx, api.Caller(ctx), estate,

@@ -5,6 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
@@ -57,11 +58,11 @@ func (b *recordRequest) toEntry() (outside.Entry, error) {
 	case b.Kind == way.PublicityRecord:
 		return e, nil
 	case b.Roll == nil:
-		return e, invalidField("body.roll", "请填写总户数")
+		return e, fault.InvalidField("body.roll", "请填写总户数")
 	case b.Participating == nil:
-		return e, invalidField("body.participating", "请填写参与的户数")
+		return e, fault.InvalidField("body.participating", "请填写参与的户数")
 	case b.Agree == nil:
-		return e, invalidField("body.agree", "请填写同意或满意的户数")
+		return e, fault.InvalidField("body.agree", "请填写同意或满意的户数")
 	}
 	e.Roll = vote.Count(*b.Roll)
 	e.Participating = vote.Count(*b.Participating)

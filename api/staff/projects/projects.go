@@ -181,7 +181,7 @@ func moneyOf(given map[model.InvestedSource]quantity.Fen) (map[model.InvestedSou
 		known = append(known, s.Source)
 		if fen, there := given[s.Source]; there {
 			if fen < 0 || fen > quantity.MaxFen {
-				return nil, invalidField("body.money_fen."+string(s.Source), "金额不对")
+				return nil, fault.InvalidField("body.money_fen."+string(s.Source), "金额不对")
 			}
 			out[s.Source] = fen
 		}
@@ -337,13 +337,11 @@ func projectOf(v projects.View) projectBody {
 		received, isBooked := v.Received[g.Group]
 		b.Groups = append(b.Groups, moneyGroupBody{g.Group, g.Name, v.Planned(g.Group), received, isBooked})
 	}
-	for _, d := range v.Steps {
-		if d.PassReason != "" {
-			b.Passed = append(b.Passed, passedBody{
-				Step: d.Step, Name: project.StepNames[d.Step], Reason: d.PassReason, By: d.StaffID,
-				Staff: api.StaffName{ID: d.StaffID}, At: d.DoneAt, Lacked: d.Lacked,
-			})
-		}
+	for _, d := range v.ListWaivers() {
+		b.Passed = append(b.Passed, passedBody{
+			Step: d.Step, Name: project.StepNames[d.Step], Reason: d.PassReason, By: d.StaffID,
+			Staff: api.StaffName{ID: d.StaffID}, At: d.DoneAt, Lacked: d.Lacked,
+		})
 	}
 	return b
 }
@@ -449,19 +447,12 @@ func (h *handlers) stopProject(ctx context.Context, in *struct {
 	return staff.AnswerWithEnding(h.Endings.Submit(ctx, api.Caller(ctx), request, in.DryRun))
 }
 
-// LedgerFilter holds the query parameters that filter the project ledger (项目台账).
-type LedgerFilter struct {
-	BatchYear int          `query:"batch_year" minimum:"0" maximum:"9999"`
-	EstateID  string       `query:"estate_id" maxLength:"64"`
-	Step      project.Step `query:"step" enum:"@project_step" doc:"returns only the projects that are currently at this step"`
-}
-
 func (h *handlers) listProjects(ctx context.Context, in *struct {
 	api.Page
-	LedgerFilter
+	projects.Filter
 	WithStage bool `query:"with_stage" doc:"also returns each project's stage and delays, which makes the request slower"`
 }) (*api.Body[api.List[projectBody]], error) {
-	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), projects.Filter(in.LedgerFilter), in.Offset(), in.PageSize)
+	rows, total, err := h.Projects.List(ctx, api.Caller(ctx), in.Filter, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
 	}

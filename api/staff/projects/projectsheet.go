@@ -48,7 +48,7 @@ func (h *handlers) loadProjects(ctx context.Context, in *struct {
 	return answer, nil
 }
 
-func (h *handlers) exportProjects(ctx context.Context, in *LedgerFilter) (*api.File, error) {
+func (h *handlers) exportProjects(ctx context.Context, in *projects.Filter) (*api.File, error) {
 	return api.NewDownload(staff.WorkbookType, "projects.xlsx",
-		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), projects.Filter(*in), w) })
+		func(w io.Writer) error { return h.Projects.Export(ctx, api.Caller(ctx), *in, w) })
 }

@@ -5,15 +5,11 @@ import (
 	"time"
 
 	"gongdi/api"
-	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/service/projects"
 	"gongdi/service/reporting"
 )
-
-func invalidField(location, message string) error { return fault.InvalidField(location, message) }
 
 type stepBody struct {
 	Step       project.Step      `json:"step" enum:"@project_step"`
@@ -77,16 +73,8 @@ func (h *handlers) fillLedger(ctx context.Context, p *model.Project, _ *ProjectP
 
 func (h *handlers) acceptProject(ctx context.Context, p *model.Project, in *struct {
 	ProjectPath
-	Body struct {
-		On         quantity.Date          `json:"on" format:"date"`
-		Result     model.AcceptanceResult `json:"result" enum:"@acceptance_result"`
-		Opinion    string                 `json:"opinion,omitempty" maxLength:"2000"`
-		ReportedOn quantity.Date          `json:"reported_on,omitempty" format:"date" doc:"the day on which the acceptance was reported to the county government office (县政府办公室)"`
-		HandedOn   quantity.Date          `json:"handed_over_on,omitempty" format:"date" doc:"the day on which the estate was handed over to the street"`
-		Receiver   string                 `json:"receiver,omitempty" maxLength:"100" doc:"the office or section that took over the estate"`
-		Review     *projects.NewReview    `json:"representatives,omitempty" doc:"the residents' representatives at the acceptance and their opinion, which street or community staff enter; unchanged if omitted"`
-	}
+	Body projects.Acceptance
 }) (*api.Body[projectBody], error) {
-	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, projects.Acceptance(in.Body))
+	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, in.Body)
 	return h.answerWithProject(ctx, v, err)
 }

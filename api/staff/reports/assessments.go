@@ -9,6 +9,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
@@ -202,10 +203,7 @@ func (h *handlers) assessmentOf(ctx context.Context, period assess.Period,
 	body := assessmentBody{
 		Period: t.Period, From: t.Span.From, Until: t.Span.Until, Area: t.AreaCode, Frozen: t.Version > 0,
 		Version: t.Version, Reason: t.Reason,
-		AsOf: t.AsOf, Ranked: t.Ranked, Hidden: t.Hidden, Units: make([]assessedBody, 0, len(t.Lines)),
-	}
-	for _, l := range t.Lines {
-		body.Units = append(body.Units, newAssessedBody(l))
+		AsOf: t.AsOf, Ranked: t.Ranked, Hidden: t.Hidden, Units: slicex.Map(t.Lines, newAssessedBody),
 	}
 	return api.Answer(body), nil
 }

@@ -1,6 +1,7 @@
 package reports
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -8,7 +9,7 @@ import (
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
-	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
@@ -175,15 +176,9 @@ func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[o
 	}
 	body := overviewBody{
 		Area: overviewAreaOf(area), AsOf: o.AsOf, SumsBody: sumsOf(&o.Sums),
-	}
-	for i := range o.Streets {
-		body.Streets = append(body.Streets, streetOf(&o.Streets[i]))
-	}
-	for i := range o.Funnels {
-		body.Funnels = append(body.Funnels, funnelOf(&o.Funnels[i]))
-	}
-	for i := range o.Estates {
-		body.Estates = append(body.Estates, funnelOf(&o.Estates[i]))
+		Streets: slicex.Map(o.Streets, streetOf),
+		Funnels: slicex.Map(o.Funnels, funnelOf),
+		Estates: slicex.Map(o.Estates, funnelOf),
 	}
 	for _, d := range o.Turnout {
 		body.Turnout = append(body.Turnout, turnoutBody{Day: d.Day, Count: votebody.CountOf(d.Count)})
@@ -199,7 +194,7 @@ func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[o
 	return api.Answer(body), nil
 }
 
-func funnelOf(f *reporting.Funnel) funnelBody {
+func funnelOf(f reporting.Funnel) funnelBody {
 	b := funnelBody{
 		MotionID: f.MotionID, Title: f.Title, Scope: f.ScopeLabel, Kind: f.Kind, EstateID: f.EstateID,
 		Estate: f.Estate, Status: f.Status, ClosesAt: f.ClosesAt,
@@ -217,7 +212,7 @@ func overviewAreaOf(a model.Area) overviewArea {
 	return overviewArea{Code: a.Code, Name: a.Name, Type: a.Type}
 }
 
-func streetOf(s *reporting.Street) streetBody {
+func streetOf(s reporting.Street) streetBody {
 	sums := sumsOf(&s.Sums)
 	return streetBody{
 		Area: overviewAreaOf(s.Area), Open: sums.Open, Sealed: sums.Sealed, Cases: sums.Cases[len(sums.Cases)-1],
@@ -266,14 +261,16 @@ func (h *handlers) listDays(ctx context.Context, in *struct {
 	From  string `query:"from" maxLength:"10" doc:"the first day of the period; 30 days before until if omitted"`
 	Until string `query:"until" maxLength:"10" doc:"the last day of the period; today if omitted"`
 }) (*api.Body[api.List[dayBody]], error) {
-	until := quantity.DateOf(h.Reporting.Now())
-	if err := readDay(in.Until, "query.until", &until); err != nil {
+	until, err := staff.ParseOptionalDate("query.until", in.Until)
+	if err != nil {
 		return nil, err
 	}
-	from := until.AddDays(-30)
-	if err := readDay(in.From, "query.from", &from); err != nil {
+	from, err := staff.ParseOptionalDate("query.from", in.From)
+	if err != nil {
 		return nil, err
 	}
+	until = cmp.Or(until, quantity.DateOf(h.Reporting.Now()))
+	from = cmp.Or(from, until.AddDays(-30))
 	area, err := h.Reporting.Area(ctx, api.Caller(ctx), in.Area)
 	if err != nil {
 		return nil, err
@@ -282,17 +279,4 @@ func (h *handlers) listDays(ctx context.Context, in *struct {
 	return api.ConvertAll(days, err, func(k reporting.DayFigures) dayBody {
 		return dayBody{Day: k.Day, SumsBody: sumsOf(&k.Sums)}
 	})
-}
-
-// readDay parses text as a date and stores it through the given pointer, which it leaves unchanged if text is empty.
-func readDay(text, location string, into *quantity.Date) error {
-	if text == "" {
-		return nil
-	}
-	day, err := quantity.ParseDate(text)
-	if err != nil || day < "1970-01-01" || day > "9998-12-31" {
-		return fault.ErrInvalid.At(location, "应为日期，如 2026-09-18")
-	}
-	*into = day
-	return nil
 }

@@ -1,5 +1,7 @@
 package assess
 
+import "gongdi/internal/slicex"
+
 // Kind says whether a community or a department is assessed (考核对象).
 type Kind string
 
@@ -58,9 +60,5 @@ var kinds = map[Kind][]string{
 
 // ListIndicators returns the assessment indicators (考核指标) for communities or for departments, in display order.
 func ListIndicators(kind Kind) []Indicator {
-	out := make([]Indicator, 0, len(kinds[kind]))
-	for _, code := range kinds[kind] {
-		out = append(out, all[code])
-	}
-	return out
+	return slicex.Map(kinds[kind], func(code string) Indicator { return all[code] })
 }

@@ -31,7 +31,7 @@ func (p *Progress) findNext(stage Stage) *way.Step {
 	case StageVote:
 		return cmp.Or(p.nextOfSchemeVote(), p.nextOfDesign())
 	case StageWorks, StageAcceptance, StageEvaluation:
-		return p.nextOfWorks(gateOf[stage])
+		return p.nextOfWorks(stage.Step())
 	default:
 		return nil
 	}

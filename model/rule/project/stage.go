@@ -248,6 +248,10 @@ func (v Votes) current() way.Vote {
 var gateOf = map[Stage]Step{StageScheme: Design, StageVote: Design, StageWorks: Construction,
 	StageAcceptance: Acceptance, StageEvaluation: Evaluation}
 
+// Step returns the project step whose completion ends the stage. It is empty for the stages of the survey step, and for
+// those of a project that is not running.
+func (s Stage) Step() Step { return gateOf[s] }
+
 // lastStageOf maps each of a renewal project's five official steps to the last of the finer stages (阶段) into which the
 // console divides that step. The console's list of missing items (还缺) assigns most of what a step still lacks to that
 // stage.
@@ -275,7 +279,7 @@ func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 
 func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 	lacking := []Lack{}
-	earlier := Steps[:max(slices.Index(Steps, gateOf[stage]), 0)]
+	earlier := Steps[:max(slices.Index(Steps, stage.Step()), 0)]
 	if stage == StageDone {
 		earlier = Steps
 	}

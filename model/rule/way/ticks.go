@@ -1,6 +1,7 @@
 package way
 
 import (
+	"maps"
 	"time"
 
 	"gongdi/model/quantity"
@@ -41,11 +42,8 @@ func (t Ticks) Has(code LineCode) bool {
 // With returns a copy of t with the checklist item ticked, or unticked if tick is nil.
 func (t Ticks) With(code LineCode, tick *Tick) Ticks {
 	changed := Ticks{}
-	for other, kept := range t {
-		if other != code {
-			changed[other] = kept
-		}
-	}
+	maps.Copy(changed, t)
+	delete(changed, code)
 	if tick != nil {
 		changed[code] = *tick
 	}
