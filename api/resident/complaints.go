@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
+	"gongdi/service/notices"
 )
 
 func (h *handlers) registerComplaints(a *api.API) {
@@ -179,9 +180,9 @@ func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints
 }
 
 type ownReports struct {
-	Items      []casebody.CaseBody `json:"items"`
-	Total      int64               `json:"total" doc:"the total number of the caller's cases, not counting objections"`
-	Objections []ownObjection      `json:"objections,omitempty" doc:"all of the caller's objections in publicity periods (公示), except withdrawn ones"`
+	Items      []casebody.CaseBody    `json:"items"`
+	Total      int64                  `json:"total" doc:"the total number of the caller's cases, not counting objections"`
+	Objections []notices.OwnObjection `json:"objections,omitempty" doc:"all of the caller's objections in publicity periods (公示), except withdrawn ones"`
 }
 
 func (h *handlers) listComplaints(ctx context.Context, in *struct{ api.Page }) (*api.Body[ownReports], error) {
@@ -190,7 +191,7 @@ func (h *handlers) listComplaints(ctx context.Context, in *struct{ api.Page }) (
 		return nil, err
 	}
 	cases := api.ListOf(rows, total, casebody.ListedCase(h.Complaints.Now()))
-	objections, err := h.listOwnObjections(ctx)
+	objections, err := h.Notices.ListOwnObjections(ctx, api.Caller(ctx).ID)
 	return api.Answer(ownReports{Items: cases.Items, Total: total, Objections: objections}), err
 }
 

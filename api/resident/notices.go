@@ -115,7 +115,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 		if err != nil {
 			return nil, err
 		}
-		body.Telephone = casebody.NewOfficeTelephone(telephone)
+		body.Telephone = (*casebody.OfficeTelephone)(telephone)
 	}
 	suggestions, err := h.Notices.SuggestionsOn(ctx, in.ID, caller.ID)
 	if err != nil {

@@ -2,7 +2,6 @@ package resident
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/surveybody"
@@ -86,23 +85,13 @@ func (h *handlers) answerSurvey(ctx context.Context, v *model.Survey, in *struct
 	return api.Answer(surveybody.Receipt(v, receipt, in.Body.Answers)), nil
 }
 
-type draftBody struct {
-	SurveyID   string          `json:"survey_id"`
-	PropertyID string          `json:"property_id,omitempty"`
-	Answers    opinion.Answers `json:"answers"`
-	SavedAt    time.Time       `json:"saved_at"`
-}
-
-func draftOf(v *model.Survey, b *surveys.DraftAnswers) draftBody {
-	return draftBody{SurveyID: v.ID, PropertyID: b.PropertyID, Answers: b.Answers, SavedAt: b.At}
-}
-
-func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey, _ *SurveyPath) (*api.Body[draftBody], error) {
+func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey,
+	_ *SurveyPath) (*api.Body[surveys.DraftAnswers], error) {
 	b, err := h.Surveys.ReadDraftAnswers(ctx, api.Caller(ctx), v)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(draftOf(v, b)), nil
+	return api.Answer(*b), nil
 }
 
 func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *struct {
@@ -112,11 +101,11 @@ func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *str
 		PropertyID string          `json:"property_id,omitempty" maxLength:"64"`
 		Ticked     []string        `json:"sensitive_consents,omitempty" maxItems:"100"`
 	}
-}) (*api.Body[draftBody], error) {
+}) (*api.Body[surveys.DraftAnswers], error) {
 	b, err := h.Surveys.SaveDraftAnswers(ctx, api.Caller(ctx), v,
 		surveys.Reply{PropertyID: in.Body.PropertyID, Answers: in.Body.Answers, Ticked: in.Body.Ticked})
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(draftOf(v, b)), nil
+	return api.Answer(*b), nil
 }

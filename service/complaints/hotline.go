@@ -37,21 +37,35 @@ const mostTickets = 5000
 
 // TicketImportResult is the result of importing a file of 12345 hotline tickets (工单).
 type TicketImportResult struct {
-	Rows     int
-	Filed    []TicketFiled
-	Known    int // number of tickets that were imported earlier and are not filed again
-	Closed   int // number of tickets that the hotline has closed; skipped with a warning
-	Errors   []workbook.Finding
-	Warnings []workbook.Finding
+	Rows     int                `json:"rows"`
+	Filed    int                `json:"filed"`
+	Known    int                `json:"known" doc:"the number of rows whose tickets were already filed"`
+	Closed   int                `json:"closed" doc:"the number of rows skipped, with a warning, because the 12345 centre has closed the ticket"`
+	Errors   []workbook.Finding `json:"errors" doc:"the errors in rows that were not filed"`
+	Warnings []workbook.Finding `json:"warnings" doc:"the warnings, such as those about rows counted in filed, known or closed"`
+	Items    []TicketFiled      `json:"items" doc:"the cases that were filed"`
 
-	UnknownColumns []workbook.Finding // unrecognised columns, including those that the clerk has mapped
+	UnknownColumns []workbook.Finding `json:"unknown_columns" doc:"the unrecognised columns, which are read only if the parameter columns maps them; the error tickets_no_header also lists them"`
 }
 
 // TicketFiled is a row of a 12345 hotline file that was filed as a case or, in a dry run, would be.
 type TicketFiled struct {
-	Row    int
-	Ticket string
-	Filed
+	Row        int              `json:"row"`
+	Ticket     string           `json:"ticket_12345"`
+	ID         string           `json:"id,omitempty"`
+	Number     string           `json:"number,omitempty"`
+	Category   string           `json:"category"`
+	Label      string           `json:"category_label"`
+	Department TicketDepartment `json:"department"`
+	DueAt      time.Time        `json:"due_at"`
+	Anonymous  bool             `json:"anonymous" doc:"true if the case is secret (保密): the caller's name, numbers and door are hidden from departments"`
+	EstateID   string           `json:"estate_id,omitempty"`
+}
+
+// TicketDepartment is the department that is proposed as the lead (主办) of a ticket's case.
+type TicketDepartment struct {
+	Code string `json:"code"`
+	Name string `json:"name"`
 }
 
 // errDry rolls back the transaction of a dry run.
@@ -169,7 +183,13 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 		warn(stateColumn, r.Column(stateColumn), "ticket_answered", "这张工单已有答复，仍按新诉求登记，请核对是否还需办理")
 	}
 	t.out.Warnings = append(t.out.Warnings, odd...)
-	t.out.Filed = append(t.out.Filed, TicketFiled{Row: r.Number, Ticket: f.Ticket, Filed: came.filed})
+	c := came.filed.Case
+	t.out.Filed++
+	t.out.Items = append(t.out.Items, TicketFiled{
+		Row: r.Number, Ticket: f.Ticket, ID: c.ID, Number: c.Number, Category: c.CategoryCode,
+		Department: TicketDepartment{Code: c.DepartmentCode, Name: c.DepartmentName},
+		DueAt:      c.DueAt, Anonymous: c.Anonymous, EstateID: c.EstateID, Label: came.filed.CategoryName,
+	})
 	return nil
 }
 

@@ -148,11 +148,13 @@ func (s *Service) AddNote(ctx context.Context, caller model.Caller, id, words st
 
 // AssignmentResult is the outcome of a bulk assignment for one case.
 type AssignmentResult struct {
-	ID      string
-	Case    *model.Complaint
-	Refused *fault.Error
+	ID     string          `json:"id"`
+	Status complaint.State `json:"status,omitempty" enum:"@complaint_status"`
+	Code   string          `json:"code,omitempty" doc:"the error code that says why the case was not assigned"`
+	Detail string          `json:"detail,omitempty"`
 
-	WithoutAccount []PaperHandler
+	Number         string         `json:"number,omitempty"`
+	WithoutAccount []PaperHandler `json:"without_account,omitempty" doc:"the assigned departments that have no account and need a printed handover (交办单)"`
 }
 
 // AssignAll assigns several cases, each in a transaction of its own: one that
@@ -161,15 +163,19 @@ func (s *Service) AssignAll(ctx context.Context, caller model.Caller, ids []stri
 	act StepRequest) ([]AssignmentResult, error) {
 	out := make([]AssignmentResult, 0, len(ids))
 	for _, id := range ids {
-		one := AssignmentResult{ID: id}
-		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
-			one.Case, err = s.takeStep(ctx, tx, caller, id, act)
-			if err == nil {
-				one.WithoutAccount, err = listPaperHandlers(tx, one.Case)
+		var one AssignmentResult
+		err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+			c, err := s.takeStep(ctx, tx, caller, id, act)
+			if err != nil {
+				return err
 			}
+			one = AssignmentResult{ID: id, Status: c.Status, Number: c.Number}
+			one.WithoutAccount, err = listPaperHandlers(tx, c)
 			return err
 		})
-		if err != nil && !errors.As(err, &one.Refused) {
+		if refusal, isRefused := errors.AsType[*fault.Error](err); isRefused {
+			one = AssignmentResult{ID: id, Code: refusal.Code, Detail: refusal.Detail}
+		} else if err != nil {
 			return nil, err
 		}
 		out = append(out, one)

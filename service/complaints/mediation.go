@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -34,10 +35,18 @@ var (
 
 // MediationSession is one mediation session (调解) with its texts in plain form, as input or after decryption.
 type MediationSession struct {
-	model.Mediation
-	Came         []string // the attendees and their roles
-	Said, Agreed string   // the facts of the dispute; the terms of the agreement
-	Followed     string
+	ID         string                 `json:"id"`
+	Number     int                    `json:"number"`
+	HeldOn     quantity.Date          `json:"held_on" format:"date"`
+	Place      string                 `json:"place"`
+	Present    []string               `json:"present"`
+	Outcome    model.MediationOutcome `json:"outcome" enum:"@mediation"`
+	Facts      string                 `json:"facts"`
+	Agreement  string                 `json:"agreement,omitempty"`
+	DueOn      quantity.Date          `json:"due_on,omitempty"`
+	Kept       *bool                  `json:"kept,omitempty"`
+	FollowUp   string                 `json:"follow_up,omitempty"`
+	FollowedAt *time.Time             `json:"followed_at,omitempty"`
 }
 
 // Mediate records a mediation session (调解) for the case with the given ID.
@@ -46,15 +55,15 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 	switch {
 	case m.HeldOn > quantity.DateOf(s.Now()):
 		return m, fault.ErrInvalid.At("body.held_on", "调解日期不能在将来")
-	case m.Outcome == model.MediationAgreed && strings.TrimSpace(m.Agreed) == "":
+	case m.Outcome == model.MediationAgreed && strings.TrimSpace(m.Agreement) == "":
 		return m, fault.ErrInvalid.At("body.agreement", "达成协议的，请填写协议内容")
 	}
 	var err error
-	if m.Came, err = registry.ReadListedNames(m.Came, "body.present"); err != nil {
+	if m.Present, err = registry.ReadListedNames(m.Present, "body.present"); err != nil {
 		return m, err
 	}
 	row, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (model.Mediation, error) {
-		row := m.Mediation
+		row := model.Mediation{HeldOn: m.HeldOn, Place: m.Place, Outcome: m.Outcome, DueOn: m.DueOn}
 		c, err := s.lockCase(tx, id)
 		if err != nil {
 			return row, err
@@ -68,14 +77,16 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 			return row, fmt.Errorf("count the mediations of case %s: %w", id, err)
 		}
 		row.ID, row.ComplaintID, row.Number, row.StaffID, row.At = store.NewID(), id, last+1, caller.ID, s.Now()
-		row.Present = s.Vault.Encrypt(mediationPresent, strings.Join(m.Came, "\n"))
-		row.Facts, row.Agreement = s.Vault.Encrypt(mediationFacts, m.Said), s.Vault.Encrypt(mediationAgreement, m.Agreed)
+		row.Present = s.Vault.Encrypt(mediationPresent, strings.Join(m.Present, "\n"))
+		row.Facts = s.Vault.Encrypt(mediationFacts, m.Facts)
+		row.Agreement = s.Vault.Encrypt(mediationAgreement, m.Agreement)
 		if err := tx.Create(&row).Error; err != nil {
 			return row, fmt.Errorf("note a mediation of case %s: %w", id, err)
 		}
 		return row, s.Audit.RecordOn(ctx, tx, caller, model.MediateCases, c, "mediate", "")
 	})
-	m.Mediation = row
+	m.ID = row.ID
+	m.Number = row.Number
 	return m, err
 }
 
@@ -93,7 +104,6 @@ func (s *Service) ListMediations(ctx context.Context, caller model.Caller, id st
 	}
 	out := make([]MediationSession, 0, len(rows))
 	for _, row := range rows {
-		m := MediationSession{Mediation: row}
 		came, errCame := s.Vault.Decrypt(mediationPresent, row.Present)
 		facts, errFacts := s.Vault.Decrypt(mediationFacts, row.Facts)
 		agreed, errAgreed := s.Vault.Decrypt(mediationAgreement, row.Agreement)
@@ -101,7 +111,14 @@ func (s *Service) ListMediations(ctx context.Context, caller model.Caller, id st
 		if err := errors.Join(errCame, errFacts, errAgreed, errFollowed); err != nil {
 			return nil, fmt.Errorf("read a mediation of case %s: %w", id, err)
 		}
-		m.Came, m.Said, m.Agreed, m.Followed = strings.Split(came, "\n"), facts, agreed, followed
+		m := MediationSession{
+			ID: row.ID, Number: row.Number, HeldOn: row.HeldOn, Place: row.Place, Outcome: row.Outcome, DueOn: row.DueOn,
+			Present: strings.Split(came, "\n"), Facts: facts, Agreement: agreed,
+			FollowUp: followed, FollowedAt: row.FollowedAt,
+		}
+		if row.FollowedAt != nil {
+			m.Kept = &row.Kept
+		}
 		out = append(out, m)
 	}
 	return out, nil
@@ -161,7 +178,7 @@ func (s *Service) PrintAgreement(ctx context.Context, caller model.Caller, c *mo
 	}
 	return document.WriteMediation(w, document.MediationAgreement{
 		Committee: area.Name + "人民调解委员会",
-		Number:    fmt.Sprintf("%s-%d", c.Number, m.Number), HeldOn: m.HeldOn, Place: m.Place, Present: m.Came, Facts: m.Said,
-		Terms: m.Agreed, DueOn: m.DueOn,
+		Number:    fmt.Sprintf("%s-%d", c.Number, m.Number), HeldOn: m.HeldOn, Place: m.Place, Present: m.Present,
+		Facts: m.Facts, Terms: m.Agreement, DueOn: m.DueOn,
 	})
 }

@@ -252,9 +252,15 @@ func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.Em
 
 // KnownDepartment is a department with the decrypted name and phone number of its liaison (联络员).
 type KnownDepartment struct {
-	model.Department
-	Contact, Phone string
-	HasAccount     bool
+	Code    string        `json:"code"`
+	Name    string        `json:"name"`
+	Clause  string        `json:"clause"`
+	Row     int           `json:"duty_row" doc:"the department's row number among the policy's 17 rows of duties; 0 for a department that the street added"`
+	From    quantity.Date `json:"valid_from" format:"date"`
+	Contact string        `json:"contact_name,omitempty"`
+	Phone   string        `json:"contact_phone,omitempty"`
+
+	HasAccount bool `json:"has_account" doc:"true if the department has an active account that covers the caller's whole area"`
 }
 
 // Contacts lists today's departments. Each liaison's (联络员) name and phone number are included only if the caller may
@@ -271,17 +277,17 @@ func (s *Service) Contacts(ctx context.Context, caller model.Caller) ([]KnownDep
 	}
 	out := make([]KnownDepartment, 0, len(rows))
 	for _, d := range rows {
-		hasAccount := slices.Contains(staffed, d.Code)
-		if !caller.Role.May(model.ReadComplaints) {
-			out = append(out, KnownDepartment{Department: d, HasAccount: hasAccount})
-			continue
+		known := KnownDepartment{Code: d.Code, Name: d.Name, Clause: d.Clause, Row: d.DutyRow, From: d.ValidFrom,
+			HasAccount: slices.Contains(staffed, d.Code)}
+		if caller.Role.May(model.ReadComplaints) {
+			var errName, errPhone error
+			known.Contact, errName = s.Vault.Decrypt(departmentContact, d.ContactName)
+			known.Phone, errPhone = s.Vault.Decrypt(departmentPhone, d.ContactPhone)
+			if err := errors.Join(errName, errPhone); err != nil {
+				return nil, fmt.Errorf("read the contact of department %s: %w", d.Code, err)
+			}
 		}
-		contact, errName := s.Vault.Decrypt(departmentContact, d.ContactName)
-		phone, errPhone := s.Vault.Decrypt(departmentPhone, d.ContactPhone)
-		if err := errors.Join(errName, errPhone); err != nil {
-			return nil, fmt.Errorf("read the contact of department %s: %w", d.Code, err)
-		}
-		out = append(out, KnownDepartment{Department: d, Contact: contact, Phone: phone, HasAccount: hasAccount})
+		out = append(out, known)
 	}
 	return out, nil
 }

@@ -36,8 +36,8 @@ func listNumbersToCall(db *gorm.DB, area string, danger model.Danger,
 
 // OfficeTelephone is the number on which a resident can ask about an overdue case.
 type OfficeTelephone struct {
-	IsStreet bool // true for the street's number, false for the community's
-	Number   string
+	Office string // whose number it is: "street" or "community"
+	Number string
 }
 
 // FindTelephone returns the office number that a resident of an area can call about an overdue answer, or nil if there
@@ -54,11 +54,11 @@ func (s *Service) FindTelephone(ctx context.Context, area string) (*OfficeTeleph
 // findOfficeTelephone returns the number of an area's street, or else of its community. It is nil if neither has one.
 func findOfficeTelephone(db *gorm.DB, division county.Division, area string) (*OfficeTelephone, error) {
 	if street, _ := division.FindStreet(area); street.Telephone != "" {
-		return &OfficeTelephone{IsStreet: true, Number: street.Telephone}, nil
+		return &OfficeTelephone{Office: "street", Number: street.Telephone}, nil
 	}
 	number, err := identity.Telephone(db, area)
 	if err != nil || number == "" {
 		return nil, err
 	}
-	return &OfficeTelephone{Number: number}, nil
+	return &OfficeTelephone{Office: "community", Number: number}, nil
 }

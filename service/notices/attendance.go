@@ -131,15 +131,21 @@ func AttendancePapers(id string) model.About { return model.About{Type: "meeting
 
 // AttendeeView is an attendee of a meeting, with the decrypted name and the label of the home.
 type AttendeeView struct {
-	model.Attendee
-	Who, Label string
+	ID         string    `json:"id"`
+	Name       string    `json:"name"`
+	PropertyID string    `json:"property_id,omitempty"`
+	Label      string    `json:"label,omitempty" doc:"the label of the attendee's home"`
+	Channel    string    `json:"channel" enum:"@channel"`
+	At         time.Time `json:"at" doc:"the time when the attendance was recorded"`
 }
 
 // AttendanceOf lists who came to a meeting, sorted by the time at which their attendance was recorded. Names that were
 // entered together from a paper sheet are in no particular order.
 func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing) ([]AttendeeView, int64, error) {
+	const columns = `a.id, a.name, a.property_id, a.at, COALESCE(p.label, '') AS label,
+CASE WHEN a.noted_by = '' THEN 'phone' ELSE 'paper' END AS channel`
 	rows, total, err := store.Page[AttendeeView](s.DB.Read(ctx), store.List{
-		Of: "who came to meeting " + meetingID, Columns: "a.*, COALESCE(p.label, '') AS label", Order: "a.at, a.id",
+		Of: "who came to meeting " + meetingID, Columns: columns, Order: "a.at, a.id",
 		From: "FROM meeting_attendees a LEFT JOIN properties p ON p.id = a.property_id WHERE a.meeting_id = ?",
 		Args: []any{meetingID},
 	}, l.Offset, l.Limit)
@@ -147,7 +153,7 @@ func (s *Service) AttendanceOf(ctx context.Context, meetingID string, l Listing)
 		return nil, 0, err
 	}
 	for i := range rows {
-		if rows[i].Who, err = s.Vault.Decrypt(attendeeName, rows[i].Name); err != nil {
+		if rows[i].Name, err = s.Vault.Decrypt(attendeeName, rows[i].Name); err != nil {
 			return nil, 0, fmt.Errorf("read who came to meeting %s: %w", meetingID, err)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -21,7 +22,7 @@ type ObjectionView struct {
 	Label, From, Said string
 	Papers            []string
 	Steps             []ObjectionStepView
-	Overdue           bool // past its deadline and unanswered; see IsUnansweredLate
+	Overdue           bool // past its deadline and unanswered; see isUnansweredLate
 }
 
 // ObjectionStepView is one step in the handling of an objection, with its text decrypted.
@@ -52,7 +53,7 @@ WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`, no
 			return nil, fmt.Errorf("read objection %s: %w", row.ID, err)
 		}
 		out, ids = append(out, ObjectionView{Objection: row.Objection, Label: row.Label, Said: said, From: from,
-			Papers: []string{}, Overdue: s.IsUnansweredLate(row.Objection)}), append(ids, row.ID)
+			Papers: []string{}, Overdue: s.isUnansweredLate(row.Status, row.DueOn)}), append(ids, row.ID)
 	}
 	return out, s.withSteps(db, out, ids)
 }
@@ -88,9 +89,15 @@ func (s *Service) withSteps(db *gorm.DB, to []ObjectionView, ids []string) error
 
 // OpenObjection is an objection (异议) that the office has not finished handling, with its notice's title.
 type OpenObjection struct {
-	model.Objection
-	Title, Label string
-	Overdue      bool `gorm:"-"` // the deadline for the answer has passed
+	ID             string                `json:"id"`
+	NoticeID       string                `json:"notice_id"`
+	Title          string                `json:"title"`
+	Label          string                `json:"label,omitempty" doc:"the label of the objector's home"`
+	Status         model.ObjectionStatus `json:"status" enum:"submitted,accepted,negotiating,mediating"`
+	DueOn          quantity.Date         `json:"due_on" format:"date" doc:"the last working day for answering the objection"`
+	DueProvisional bool                  `json:"due_provisional,omitempty"`
+	Overdue        bool                  `json:"overdue" gorm:"-"`
+	At             time.Time             `json:"at"`
 }
 
 const objectionsOpen = `FROM objections o JOIN notices n ON n.id = o.notice_id

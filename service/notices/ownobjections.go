@@ -3,19 +3,30 @@ package notices
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 )
 
 // OwnObjection is an objection (异议) as shown in a resident's list of their own reports.
 type OwnObjection struct {
-	model.Objection
-	Title string // the notice's title
-	Said  string `gorm:"-"`
+	ID       string                `json:"id"`
+	NoticeID string                `json:"notice_id" doc:"the id of the publicity notice (公示), which shows the answer to the objection"`
+	Title    string                `json:"title" doc:"the title of the publicity notice (公示)"`
+	Text     string                `json:"text"`
+	Status   model.ObjectionStatus `json:"status" enum:"@objection_status"`
+	Overdue  bool                  `json:"overdue" gorm:"-" doc:"true if the deadline for answering the objection has passed without an answer"`
+	At       time.Time             `json:"at"`
+
+	PropertyID string `json:"property_id,omitempty" doc:"the id of the home for which the caller objected"`
+
+	DueOn quantity.Date `json:"-"`
 }
 
-const objectionsOfResident = `SELECT o.*, n.title FROM objections o JOIN notices n ON n.id = o.notice_id
+const objectionsOfResident = `SELECT o.*, o.words AS text, n.title
+FROM objections o JOIN notices n ON n.id = o.notice_id
 WHERE o.resident_id = ? AND o.status <> 'withdrawn' ORDER BY o.at DESC, o.id DESC`
 
 // ListOwnObjections returns a resident's objections (异议) that are not withdrawn, the newest first.
@@ -24,16 +35,19 @@ func (s *Service) ListOwnObjections(ctx context.Context, residentID string) (own
 		return nil, fmt.Errorf("list a resident's objections: %w", err)
 	}
 	for i := range own {
-		if own[i].Said, err = s.Vault.Decrypt(objectionWords, own[i].Words); err != nil {
-			return nil, fmt.Errorf("read objection %s: %w", own[i].ID, err)
+		o := &own[i]
+		if o.Text, err = s.Vault.Decrypt(objectionWords, o.Text); err != nil {
+			return nil, fmt.Errorf("read objection %s: %w", o.ID, err)
 		}
+		o.Title = roster.MaskNumbersIn(o.Title)
+		o.Overdue = s.isUnansweredLate(o.Status, o.DueOn)
 	}
 	return own, nil
 }
 
-// IsUnansweredLate reports whether the deadline for answering an objection (异议) has passed while its status is still
+// isUnansweredLate reports whether the deadline for answering an objection (异议) has passed while its status is still
 // submitted (已提交) or accepted (已受理).
-func (s *Service) IsUnansweredLate(o model.Objection) bool {
-	isUnanswered := o.Status == model.ObjectionSubmitted || o.Status == model.ObjectionAccepted
-	return isUnanswered && o.DueOn < quantity.DateOf(s.Now())
+func (s *Service) isUnansweredLate(status model.ObjectionStatus, dueOn quantity.Date) bool {
+	isUnanswered := status == model.ObjectionSubmitted || status == model.ObjectionAccepted
+	return isUnanswered && dueOn < quantity.DateOf(s.Now())
 }

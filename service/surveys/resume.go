@@ -24,9 +24,10 @@ const draftField vault.Field = "survey_draft.content"
 
 // DraftAnswers is a resident's unfinished response to a survey.
 type DraftAnswers struct {
-	PropertyID string // the resident's home that the draft is for; may be empty
-	Answers    opinion.Answers
-	At         time.Time
+	SurveyID   string          `json:"survey_id"`
+	PropertyID string          `json:"property_id,omitempty"`
+	Answers    opinion.Answers `json:"answers"`
+	SavedAt    time.Time       `json:"saved_at"`
 }
 
 type begunContent struct {
@@ -64,7 +65,7 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 	if err != nil {
 		return nil, fmt.Errorf("write down a draft: %w", err)
 	}
-	b := &DraftAnswers{PropertyID: r.PropertyID, Answers: answers, At: s.Now()}
+	b := &DraftAnswers{SurveyID: v.ID, PropertyID: r.PropertyID, Answers: answers, SavedAt: s.Now()}
 	save := func(tx *gorm.DB) error {
 		if err := s.holdOpen(tx, v); err != nil {
 			return err
@@ -79,7 +80,7 @@ func (s *Service) SaveDraftAnswers(ctx context.Context, caller model.Caller, v *
 		}
 		return tx.Create(&model.BegunResponse{
 			ID: store.NewID(), SurveyID: v.ID, ResidentID: caller.ID, Content: s.Vault.Encrypt(draftField, string(content)),
-			UpdatedAt: b.At,
+			UpdatedAt: b.SavedAt,
 		}).Error
 	}
 	err = store.Tx(ctx, s.DB, save)
@@ -111,7 +112,7 @@ func (s *Service) ReadDraftAnswers(ctx context.Context, caller model.Caller, v *
 		return nil, fmt.Errorf("read draft %s: %w", row.ID, err)
 	}
 	answers, err := opinion.Decode(string(content.Answers))
-	return &DraftAnswers{PropertyID: content.Home, Answers: answers, At: row.UpdatedAt}, err
+	return &DraftAnswers{SurveyID: v.ID, PropertyID: content.Home, Answers: answers, SavedAt: row.UpdatedAt}, err
 }
 
 // deleteDraft deletes a resident's draft response once the response has been submitted.

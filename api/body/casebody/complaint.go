@@ -278,17 +278,6 @@ type OfficeTelephone struct {
 	Number string `json:"number"`
 }
 
-// NewOfficeTelephone converts an office's telephone number to its response body. It returns nil for nil.
-func NewOfficeTelephone(t *complaints.OfficeTelephone) *OfficeTelephone {
-	switch {
-	case t == nil:
-		return nil
-	case t.IsStreet:
-		return &OfficeTelephone{Office: "street", Number: t.Number}
-	}
-	return &OfficeTelephone{Office: "community", Number: t.Number}
-}
-
 // CaseProgress is the status of the main case into which a duplicate case (诉求件) was merged (并案).
 type CaseProgress struct {
 	Status      complaint.State `json:"status" enum:"@complaint_status"`
@@ -308,7 +297,7 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 		Callable: !o.Anonymous && o.ContactPhone != "", Question: newQuestion(o.Question),
 	}
 	body.OwnCaseID = o.OwnCaseID
-	body.Telephone = NewOfficeTelephone(o.Telephone)
+	body.Telephone = (*OfficeTelephone)(o.Telephone)
 	body.Wordless = o.Wordless
 	body.Summary = o.SummarySaid
 	body.Gist = o.Gist

@@ -95,31 +95,15 @@ func (h *handlers) clearDanger(ctx context.Context, in *struct {
 	return h.answerWithCase(ctx)(h.Complaints.ClearDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 
-type bulkBody struct {
-	ID     string          `json:"id"`
-	Status complaint.State `json:"status,omitempty" enum:"@complaint_status"`
-	Code   string          `json:"code,omitempty" doc:"the error code that says why the case was not assigned"`
-	Detail string          `json:"detail,omitempty"`
-
-	Number         string                    `json:"number,omitempty"`
-	WithoutAccount []complaints.PaperHandler `json:"without_account,omitempty" doc:"the assigned departments that have no account and need a printed handover (交办单)"`
-}
-
 func (h *handlers) assignAll(ctx context.Context, in *struct {
 	Body struct {
 		IDs        []string `json:"ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
 		Text       string   `json:"text" minLength:"1" maxLength:"2000"`
 		Department string   `json:"department,omitempty" maxLength:"32"`
 	}
-}) (*api.Body[api.List[bulkBody]], error) {
-	rows, err := h.Complaints.AssignAll(ctx, api.Caller(ctx), in.Body.IDs,
-		complaints.StepRequest{Step: complaint.Assign, Words: in.Body.Text, Department: in.Body.Department})
-	return api.ConvertAll(rows, err, func(r complaints.AssignmentResult) bulkBody {
-		if r.Refused != nil {
-			return bulkBody{ID: r.ID, Code: r.Refused.Code, Detail: r.Refused.Detail}
-		}
-		return bulkBody{ID: r.ID, Status: r.Case.Status, Number: r.Case.Number, WithoutAccount: r.WithoutAccount}
-	})
+}) (*api.Body[api.List[complaints.AssignmentResult]], error) {
+	act := complaints.StepRequest{Step: complaint.Assign, Words: in.Body.Text, Department: in.Body.Department}
+	return api.AnswerAll(h.Complaints.AssignAll(ctx, api.Caller(ctx), in.Body.IDs, act))
 }
 
 func (h *handlers) superviseCase(ctx context.Context, in *struct {

@@ -3,7 +3,6 @@ package complaints
 import (
 	"context"
 	"io"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/casebody"
@@ -73,24 +72,9 @@ func (h *handlers) listCategories(ctx context.Context,
 	return api.ConvertAll(rows, err, casebody.Category)
 }
 
-type departmentBody struct {
-	Code    string        `json:"code"`
-	Name    string        `json:"name"`
-	Clause  string        `json:"clause"`
-	Row     int           `json:"duty_row" doc:"the department's row number among the policy's 17 rows of duties; 0 for a department that the street added"`
-	From    quantity.Date `json:"valid_from" format:"date"`
-	Contact string        `json:"contact_name,omitempty"`
-	Phone   string        `json:"contact_phone,omitempty"`
-
-	HasAccount bool `json:"has_account" doc:"true if the department has an active account that covers the caller's whole area"`
-}
-
-func (h *handlers) listDepartments(ctx context.Context, _ *struct{}) (*api.Body[api.List[departmentBody]], error) {
-	rows, err := h.Complaints.Contacts(ctx, api.Caller(ctx))
-	return api.ConvertAll(rows, err, func(d complaints.KnownDepartment) departmentBody {
-		return departmentBody{Code: d.Code, Name: d.Name, Clause: d.Clause, Row: d.DutyRow, From: d.ValidFrom,
-			Contact: d.Contact, Phone: d.Phone, HasAccount: d.HasAccount}
-	})
+func (h *handlers) listDepartments(ctx context.Context,
+	_ *struct{}) (*api.Body[api.List[complaints.KnownDepartment]], error) {
+	return api.AnswerAll(h.Complaints.Contacts(ctx, api.Caller(ctx)))
 }
 
 func (h *handlers) setDepartment(ctx context.Context, in *struct {
@@ -212,7 +196,7 @@ func (h *handlers) recordMediation(ctx context.Context, in *struct {
 		Agreement string                 `json:"agreement,omitempty" maxLength:"2000"`
 		DueOn     string                 `json:"due_on,omitempty" maxLength:"10"`
 	}
-}) (*api.Body[mediationBody], error) {
+}) (*api.Body[complaints.MediationSession], error) {
 	b := in.Body
 	held, err := quantity.ParseDate(b.HeldOn)
 	if err != nil {
@@ -230,45 +214,15 @@ func (h *handlers) recordMediation(ctx context.Context, in *struct {
 		}
 	}
 	m, err := h.Complaints.Mediate(ctx, api.Caller(ctx), in.ID, complaints.MediationSession{
-		Mediation: model.Mediation{HeldOn: held, Place: b.Place, Outcome: b.Outcome, DueOn: due},
-		Came:      b.Present, Said: b.Facts, Agreed: b.Agreement,
+		HeldOn: held, Place: b.Place, Outcome: b.Outcome, DueOn: due,
+		Present: b.Present, Facts: b.Facts, Agreement: b.Agreement,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newMediationBody(m)), nil
+	return api.Answer(m), err
 }
 
-type mediationBody struct {
-	ID         string                 `json:"id"`
-	Number     int                    `json:"number"`
-	HeldOn     quantity.Date          `json:"held_on" format:"date"`
-	Place      string                 `json:"place"`
-	Present    []string               `json:"present"`
-	Outcome    model.MediationOutcome `json:"outcome" enum:"@mediation"`
-	Facts      string                 `json:"facts"`
-	Agreement  string                 `json:"agreement,omitempty"`
-	DueOn      quantity.Date          `json:"due_on,omitempty"`
-	Kept       *bool                  `json:"kept,omitempty"`
-	FollowUp   string                 `json:"follow_up,omitempty"`
-	FollowedAt *time.Time             `json:"followed_at,omitempty"`
-}
-
-func (h *handlers) listMediations(ctx context.Context, in *CasePath) (*api.Body[api.List[mediationBody]], error) {
-	rows, err := h.Complaints.ListMediations(ctx, api.Caller(ctx), in.ID)
-	return api.ConvertAll(rows, err, newMediationBody)
-}
-
-func newMediationBody(m complaints.MediationSession) mediationBody {
-	body := mediationBody{
-		ID: m.ID, Number: m.Number, HeldOn: m.HeldOn, Place: m.Place, Present: m.Came, Outcome: m.Outcome,
-		Facts: m.Said, Agreement: m.Agreed,
-		DueOn: m.DueOn, FollowUp: m.Followed, FollowedAt: m.FollowedAt,
-	}
-	if m.FollowedAt != nil {
-		body.Kept = &m.Kept
-	}
-	return body
+func (h *handlers) listMediations(ctx context.Context,
+	in *CasePath) (*api.Body[api.List[complaints.MediationSession]], error) {
+	return api.AnswerAll(h.Complaints.ListMediations(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) followUp(ctx context.Context, found mediationWithCase, in *struct {

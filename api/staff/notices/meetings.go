@@ -99,26 +99,11 @@ func (h *handlers) cancelMeeting(ctx context.Context, in *staff.ReasonBody) (*ap
 	return h.officeMeeting(ctx, m)
 }
 
-type attendeeBody struct {
-	ID         string    `json:"id"`
-	Name       string    `json:"name"`
-	PropertyID string    `json:"property_id,omitempty"`
-	Label      string    `json:"label,omitempty" doc:"the label of the attendee's home"`
-	Channel    string    `json:"channel" enum:"@channel"`
-	At         time.Time `json:"at" doc:"the time when the attendance was recorded"`
-}
-
 func (h *handlers) listAttendance(ctx context.Context, in *struct {
 	MeetingPath
 	api.Page
-}) (*api.Body[api.List[attendeeBody]], error) {
-	rows, total, err := h.Notices.AttendanceOf(ctx, in.ID, notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
-	return api.ConvertPage(rows, total, err, func(a notices.AttendeeView) attendeeBody {
-		return attendeeBody{
-			Name: a.Who, PropertyID: a.PropertyID, Label: a.Label, Channel: map[bool]string{true: "phone",
-				false: "paper"}[a.NotedBy == ""], At: a.At, ID: a.ID,
-		}
-	})
+}) (*api.Body[api.List[notices.AttendeeView]], error) {
+	return api.AnswerPage(h.Notices.AttendanceOf(ctx, in.ID, notices.Listing{Offset: in.Offset(), Limit: in.PageSize}))
 }
 
 func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, in *struct {

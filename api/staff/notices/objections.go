@@ -8,7 +8,6 @@ import (
 	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/service/notices"
 )
 
@@ -27,27 +26,9 @@ func (h *handlers) registerObjections(a *api.API) {
 	api.HandleOn(a, step, h.moveObjection)
 }
 
-type openObjectionBody struct {
-	ID          string                `json:"id"`
-	NoticeID    string                `json:"notice_id"`
-	Title       string                `json:"title"`
-	Label       string                `json:"label,omitempty" doc:"the label of the objector's home"`
-	Status      model.ObjectionStatus `json:"status" enum:"submitted,accepted,negotiating,mediating"`
-	DueOn       quantity.Date         `json:"due_on" format:"date" doc:"the last working day for answering the objection"`
-	Provisional bool                  `json:"due_provisional,omitempty"`
-	Overdue     bool                  `json:"overdue"`
-	At          time.Time             `json:"at"`
-}
-
 func (h *handlers) openObjections(ctx context.Context,
-	in *struct{ api.Page }) (*api.Body[api.List[openObjectionBody]], error) {
-	rows, total, err := h.Notices.OpenObjections(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
-	return api.ConvertPage(rows, total, err, func(o notices.OpenObjection) openObjectionBody {
-		return openObjectionBody{
-			ID: o.ID, NoticeID: o.NoticeID, Title: o.Title, Label: o.Label, Status: o.Status, DueOn: o.DueOn,
-			Provisional: o.DueProvisional, Overdue: o.Overdue, At: o.At,
-		}
-	})
+	in *struct{ api.Page }) (*api.Body[api.List[notices.OpenObjection]], error) {
+	return api.AnswerPage(h.Notices.OpenObjections(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
 }
 
 func (h *handlers) listObjections(ctx context.Context,
