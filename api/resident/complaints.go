@@ -260,18 +260,9 @@ func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
 
 func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
 	ComplaintPath
-	Body struct {
-		Text     string       `json:"text,omitempty" maxLength:"2000" doc:"the text of the message; may be omitted if a photo is attached"`
-		Files    []string     `json:"file_ids,omitempty" maxItems:"9"`
-		Danger   model.Danger `json:"danger,omitempty" enum:"@danger"`
-		NoDanger bool         `json:"no_danger,omitempty" doc:"true states that the resident was asked and says that nobody is in danger now; ignored if danger is given"`
-
-		Answer complaints.DangerAnswer `json:"danger_answer,omitempty" enum:"@danger_answer" doc:"the answer to danger_question; text may then be omitted"`
-	}
+	Body complaints.Message
 }) (*api.Body[casebody.OpenedCase], error) {
-	b := in.Body
-	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID,
-		complaints.Message{Text: b.Text, Files: b.Files, Danger: b.Danger, NoDanger: b.NoDanger, Answer: b.Answer})
+	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID, in.Body)
 	if err != nil {
 		return nil, err
 	}

@@ -26,11 +26,12 @@ var (
 
 // Message is a follow-up message that the reporting resident or the office adds to an open case.
 type Message struct {
-	Text     string
-	Files    []string
-	Danger   model.Danger // the kind of danger that the resident selected
-	NoDanger bool         // the resident was asked and said that nobody is in danger now
-	Answer   DangerAnswer // the resident's answer to the follow-up question about a danger
+	Text     string       `json:"text,omitempty" maxLength:"2000" doc:"the text of the message; may be omitted if a photo is attached"`
+	Files    []string     `json:"file_ids,omitempty" maxItems:"9"`
+	Danger   model.Danger `json:"danger,omitempty" enum:"@danger"`
+	NoDanger bool         `json:"no_danger,omitempty" doc:"true states that the resident was asked and says that nobody is in danger now; ignored if danger is given"`
+
+	Answer DangerAnswer `json:"danger_answer,omitempty" enum:"@danger_answer" doc:"the answer to danger_question; text may then be omitted"`
 }
 
 // AddMessage adds a message to an open case, or to a case merged into an open one, and notifies the other party

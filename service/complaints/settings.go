@@ -36,13 +36,16 @@ const (
 // DepartmentChange holds the new details of a department that handles cases, effective from today. Clause is the
 // passage of government policy that states the department's duties.
 type DepartmentChange struct {
-	Code, Name, Clause, Contact, Phone string
+	Name    string `json:"name" minLength:"1" maxLength:"100"`
+	Clause  string `json:"clause,omitempty" maxLength:"2000"`
+	Contact string `json:"contact_name,omitempty" maxLength:"50"`
+	Phone   string `json:"contact_phone,omitempty" maxLength:"40"`
 }
 
 // SetDepartment changes the details of a department that handles cases, adds a new one or reactivates a retired one.
 // The change applies from today, and cases routed earlier retain the old name. The street office counts as one of these
 // departments. In a county with several streets, it is the only one that a street's staff may change.
-func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d DepartmentChange) error {
+func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, code string, d DepartmentChange) error {
 	if d.Phone != "" {
 		clean, sound := roster.CleanPhone(d.Phone)
 		if !sound {
@@ -56,8 +59,8 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 		if err != nil {
 			return err
 		}
-		row := r.departments[d.Code]
-		if row.Code, err = findStoredCode(r.directory, caller, d.Code); err != nil {
+		row := r.departments[code]
+		if row.Code, err = findStoredCode(r.directory, caller, code); err != nil {
 			return err
 		}
 		row.Name, row.Clause, row.ValidFrom, row.ValidUntil = d.Name, cmp.Or(d.Clause, row.Clause), today, ""
@@ -67,7 +70,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 			row.ContactPhone = s.Vault.Encrypt(departmentPhone, d.Phone)
 		}
 		if err := county.SaveDepartment(tx, row); err != nil {
-			return fmt.Errorf("set department %s: %w", d.Code, err)
+			return fmt.Errorf("set department %s: %w", code, err)
 		}
 		var areas []string // areas whose statistics may show the department's name
 		if err := tx.Raw("SELECT DISTINCT area_code FROM complaints").Scan(&areas).Error; err != nil {
@@ -76,7 +79,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, d Depa
 		if err := figurelog.Record(tx, figurelog.Cases, areas...); err != nil {
 			return err
 		}
-		return s.changeSetting(ctx, tx, caller, "department", d.Code)
+		return s.changeSetting(ctx, tx, caller, "department", code)
 	})
 }
 
@@ -142,26 +145,25 @@ func (s *Service) changeSetting(ctx context.Context, tx *gorm.DB, caller model.C
 // CategoryChange holds changes to a case category, effective from today. A nil field or an empty string means no
 // change. Co lists the co-handling departments (协办); an empty list that is not nil removes them all.
 type CategoryChange struct {
-	Code          string
-	Label         string
-	Department    string
-	Co            []string
-	ResolveDays   *int
-	ComplexDays   *int
-	ExtensionDays *int
-	Closes        *int
+	Label         string   `json:"label,omitempty" maxLength:"100"`
+	Department    string   `json:"department,omitempty" maxLength:"32"`
+	Co            []string `json:"co,omitempty" maxItems:"5"`
+	ResolveDays   *int     `json:"resolve_working_days,omitempty" minimum:"1" maximum:"90"`
+	ComplexDays   *int     `json:"complex_working_days,omitempty" minimum:"1" maximum:"90"`
+	ExtensionDays *int     `json:"extension_working_days,omitempty" minimum:"1" maximum:"30"`
+	Closes        *int     `json:"closes_minutes,omitempty" minimum:"0" maximum:"1439" doc:"the daily cut-off time in minutes after midnight; a case filed later counts from the next working day; 0 means no cut-off"`
 }
 
 // SetCategory changes the responsible departments and time limits of a case category from today on. Cases filed earlier
 // retain their promised time limits.
-func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch CategoryChange) error {
+func (s *Service) SetCategory(ctx context.Context, caller model.Caller, code string, ch CategoryChange) error {
 	today := quantity.DateOf(s.Now())
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := routingOn(tx, caller.AreaCode, today)
 		if err != nil {
 			return err
 		}
-		c, there := r.findCategory(ch.Code)
+		c, there := r.findCategory(code)
 		if !there {
 			return fault.ErrNotFound
 		}
@@ -176,9 +178,9 @@ func (s *Service) SetCategory(ctx context.Context, caller model.Caller, ch Categ
 			return store.ReplaceFrom(tx, &c, c.Code, today)
 		})
 		if err != nil {
-			return fmt.Errorf("set category %s: %w", ch.Code, err)
+			return fmt.Errorf("set category %s: %w", code, err)
 		}
-		return s.changeSetting(ctx, tx, caller, "category", ch.Code)
+		return s.changeSetting(ctx, tx, caller, "category", code)
 	})
 }
 

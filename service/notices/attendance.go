@@ -82,7 +82,10 @@ func (s *Service) recordAttendance(tx *gorm.DB, m *model.Meeting, residentID str
 }
 
 // Signature is one line of a meeting's paper sign-in sheet (签到表).
-type Signature struct{ Name, PropertyID string }
+type Signature struct {
+	Name       string `json:"name" minLength:"1" maxLength:"50"`
+	PropertyID string `json:"property_id,omitempty" maxLength:"26"`
+}
 
 // NoteAttendance records the attendees from a meeting's paper sign-in sheet, and attaches scans of the sheet.
 func (s *Service) NoteAttendance(ctx context.Context, caller model.Caller, m *model.Meeting, signed []Signature,

@@ -61,10 +61,15 @@ func findRevision(tx *gorm.DB, noticeID string) (*model.NoticeRevision, error) {
 
 // Revision is the input for a substantive edit of a published notice.
 type Revision struct {
-	Title, Body, Reason string
-	Files               []string   // all file IDs of the new version; nil leaves the files unchanged
-	Reference           *string    // document number (文号); nil leaves it unchanged
-	From, Until         *time.Time // start and end of the event; nil leaves each unchanged
+	Title  string   `json:"title" minLength:"1" maxLength:"100"`
+	Body   string   `json:"body" minLength:"1" maxLength:"20000"`
+	Reason string   `json:"reason" minLength:"1" maxLength:"500"`
+	Files  []string `json:"file_ids,omitempty" maxItems:"20" doc:"the file ids of all attachments of the new version; unchanged if omitted"`
+
+	Reference *string `json:"reference,omitempty" maxLength:"50" doc:"the document number (文号) of the new version; unchanged if omitted"`
+
+	From  *time.Time `json:"from,omitempty" doc:"the start time of the works, outage or meeting; unchanged if omitted"`
+	Until *time.Time `json:"until,omitempty" doc:"the end time of the works, outage or meeting; unchanged if omitted"`
 }
 
 // Revise makes a substantive edit to a published notice. It creates a new version and restarts any publicity period.

@@ -19,16 +19,17 @@ import (
 	"gongdi/service/registry"
 )
 
-// Reply is the input for answering a survey, from a resident or from staff at the door.
+// Reply is the input for answering a survey, from a resident or from staff at the door. Staff send it as JSON.
 type Reply struct {
-	PropertyID string // the home for which the resident answers; may be empty if there is only one
-	Answers    opinion.Answers
-	Ticked     []string       // codes of the sensitive questions that the respondent agreed to answer
-	Relation   model.Relation // for a door visit: the respondent's relation to the home
-	Visit      model.SurveyVisit
-	Scans      []string // file IDs of scans of the paper form
-	TakeBack   bool     // for a visit without an answer: take back the response that staff entered
-	Late       bool     // the reply may be entered after the survey closed (补录)
+	PropertyID string `json:"-"` // the home for which the resident answers; may be empty if there is only one
+
+	Answers  opinion.Answers   `json:"answers,omitempty" doc:"the household's answers, if visit is answered"`
+	Visit    model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit" doc:"the outcome of the door visit; required unless take_back is set"`
+	Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"the respondent's relation to the home"`
+	Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
+	Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"the file ids of scans of the paper form"`
+	TakeBack bool              `json:"take_back,omitempty" doc:"deletes the response that staff entered or accepted for the home; visit must not be answered"`
+	Late     bool              `json:"late,omitempty" doc:"allows the request after the survey's close, until late_until, to enter a response for a home that has none or to take back a late response"`
 
 	attach func(tx *gorm.DB, responseID string) error
 }

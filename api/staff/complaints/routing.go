@@ -79,16 +79,9 @@ func (h *handlers) listDepartments(ctx context.Context,
 
 func (h *handlers) setDepartment(ctx context.Context, in *struct {
 	Code string `path:"code" pattern:"^[a-z][a-z0-9_]{1,31}$"`
-	Body struct {
-		Name    string `json:"name" minLength:"1" maxLength:"100"`
-		Clause  string `json:"clause,omitempty" maxLength:"2000"`
-		Contact string `json:"contact_name,omitempty" maxLength:"50"`
-		Phone   string `json:"contact_phone,omitempty" maxLength:"40"`
-	}
+	Body complaints.DepartmentChange
 }) (*api.Nothing, error) {
-	b := in.Body
-	return nil, h.Complaints.SetDepartment(ctx, api.Caller(ctx),
-		complaints.DepartmentChange{Code: in.Code, Name: b.Name, Clause: b.Clause, Contact: b.Contact, Phone: b.Phone})
+	return nil, h.Complaints.SetDepartment(ctx, api.Caller(ctx), in.Code, in.Body)
 }
 
 func (h *handlers) retireDepartment(ctx context.Context, in *struct {
@@ -100,21 +93,9 @@ func (h *handlers) retireDepartment(ctx context.Context, in *struct {
 
 func (h *handlers) setCategory(ctx context.Context, in *struct {
 	Code string `path:"code" maxLength:"40"`
-	Body struct {
-		Label         string   `json:"label,omitempty" maxLength:"100"`
-		Department    string   `json:"department,omitempty" maxLength:"32"`
-		Co            []string `json:"co,omitempty" maxItems:"5"`
-		ResolveDays   *int     `json:"resolve_working_days,omitempty" minimum:"1" maximum:"90"`
-		ComplexDays   *int     `json:"complex_working_days,omitempty" minimum:"1" maximum:"90"`
-		ExtensionDays *int     `json:"extension_working_days,omitempty" minimum:"1" maximum:"30"`
-		Closes        *int     `json:"closes_minutes,omitempty" minimum:"0" maximum:"1439" doc:"the daily cut-off time in minutes after midnight; a case filed later counts from the next working day; 0 means no cut-off"`
-	}
+	Body complaints.CategoryChange
 }) (*api.Nothing, error) {
-	b := in.Body
-	return nil, h.Complaints.SetCategory(ctx, api.Caller(ctx), complaints.CategoryChange{
-		Code: in.Code, Label: b.Label, Department: b.Department, Co: b.Co, ResolveDays: b.ResolveDays,
-		ComplexDays: b.ComplexDays, ExtensionDays: b.ExtensionDays, Closes: b.Closes,
-	})
+	return nil, h.Complaints.SetCategory(ctx, api.Caller(ctx), in.Code, in.Body)
 }
 
 type emergencyNumberBody struct {

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/noticebody"
@@ -59,20 +58,14 @@ func (h *handlers) officeMeeting(ctx context.Context, m *model.Meeting) (*api.Bo
 
 func (h *handlers) callMeeting(ctx context.Context, in *struct {
 	Body struct {
-		Kind     model.MeetingKind       `json:"kind" enum:"@meeting_kind" doc:"the kind of meeting: mobilisation (动员会) or council (居民议事会)"`
-		Title    string                  `json:"title" minLength:"1" maxLength:"100"`
-		Place    string                  `json:"place" minLength:"1" maxLength:"100"`
-		Agenda   string                  `json:"agenda,omitempty" maxLength:"20000" doc:"the meeting's agenda, as plain text; the only markup is '# ' headings and pipe tables"`
+		notices.MeetingRequest
 		Audience noticebody.AudienceBody `json:"audience"`
-		From     time.Time               `json:"from"`
-		Until    time.Time               `json:"until"`
 	}
 }) (*api.Body[officeMeeting], error) {
-	b := in.Body
-	m, err := h.Notices.CallMeeting(ctx, api.Caller(ctx), notices.MeetingRequest{
-		Kind: b.Kind, Title: b.Title, Place: b.Place, Agenda: b.Agenda,
-		AudienceType: b.Audience.Type, AudienceID: b.Audience.ID, From: b.From, Until: b.Until,
-	})
+	request := in.Body.MeetingRequest
+	request.AudienceType = in.Body.Audience.Type
+	request.AudienceID = in.Body.Audience.ID
+	m, err := h.Notices.CallMeeting(ctx, api.Caller(ctx), request)
 	if err != nil {
 		return nil, err
 	}
@@ -109,18 +102,11 @@ func (h *handlers) listAttendance(ctx context.Context, in *struct {
 func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, in *struct {
 	MeetingPath
 	Body struct {
-		Attendees []struct {
-			Name       string `json:"name" minLength:"1" maxLength:"50"`
-			PropertyID string `json:"property_id,omitempty" maxLength:"26"`
-		} `json:"attendees" minItems:"1" maxItems:"200"`
-		Files []string `json:"file_ids,omitempty" maxItems:"9" doc:"the file ids of scans of the paper sign-in sheets"`
+		Attendees []notices.Signature `json:"attendees" minItems:"1" maxItems:"200"`
+		Files     []string            `json:"file_ids,omitempty" maxItems:"9" doc:"the file ids of scans of the paper sign-in sheets"`
 	}
 }) (*api.Nothing, error) {
-	var signed []notices.Signature
-	for _, line := range in.Body.Attendees {
-		signed = append(signed, notices.Signature{Name: line.Name, PropertyID: line.PropertyID})
-	}
-	return nil, h.Notices.NoteAttendance(ctx, api.Caller(ctx), meeting, signed, in.Body.Files)
+	return nil, h.Notices.NoteAttendance(ctx, api.Caller(ctx), meeting, in.Body.Attendees, in.Body.Files)
 }
 
 func (h *handlers) meetingFile(ctx context.Context, in *struct {
@@ -132,11 +118,7 @@ func (h *handlers) meetingFile(ctx context.Context, in *struct {
 
 func (h *handlers) writeMinutes(ctx context.Context, in *struct {
 	MeetingPath
-	Body struct {
-		Text  string   `json:"text" minLength:"1" maxLength:"20000" doc:"the minutes, as plain text; the only markup is '# ' headings and pipe tables"`
-		Files []string `json:"file_ids,omitempty" maxItems:"20" doc:"the file ids of pictures for the minutes, which the meeting's audience can see"`
-	}
+	Body notices.Minutes
 }) (*api.Body[noticebody.NoticeBody], error) {
-	return h.answerWithNotice(ctx)(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID,
-		notices.Minutes{Text: in.Body.Text, Files: in.Body.Files}))
+	return h.answerWithNotice(ctx)(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID, in.Body))
 }

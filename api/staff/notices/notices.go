@@ -37,36 +37,21 @@ func (h *handlers) registerNotices(a *api.API) {
 }
 
 type noticeDraft struct {
-	Kind     string                  `json:"kind" minLength:"1" maxLength:"24" doc:"the kind of notice: announcement, publicity, policy, works, outage, meeting, or in Chinese 公告, 公示, 政策解读, 施工通知, 停水停电通知, 动员会通知"`
-	Subject  string                  `json:"subject,omitempty" maxLength:"24" doc:"the subject of a publicity period (公示), as listed by GET /publicity-terms; other if omitted"`
-	Title    string                  `json:"title" minLength:"1" maxLength:"100"`
-	Body     string                  `json:"body" minLength:"1" maxLength:"20000" doc:"the notice's text, as plain text; the only markup is '# ' headings and pipe tables"`
+	notices.Draft
+	KindName string                  `json:"kind" minLength:"1" maxLength:"24" doc:"the kind of notice: announcement, publicity, policy, works, outage, meeting, or in Chinese 公告, 公示, 政策解读, 施工通知, 停水停电通知, 动员会通知"`
 	Audience noticebody.AudienceBody `json:"audience"`
-	Days     int                     `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of the publicity period (公示) in days; the subject's minimum if omitted"`
 	About    *noticebody.AboutBody   `json:"about,omitempty"`
-	From     *time.Time              `json:"from,omitempty"`
-	Until    *time.Time              `json:"until,omitempty"`
-	Pinned   bool                    `json:"pinned,omitempty"`
-	Urgent   bool                    `json:"urgent,omitempty"`
-	Files    []string                `json:"file_ids,omitempty" maxItems:"20"`
-
-	Buildings  []string `json:"building_ids,omitempty" maxItems:"100" doc:"limits a notice for an estate to the buildings with these ids; the notice must have no about, and subject must be omitted or other"`
-	Reference  string   `json:"reference,omitempty" maxLength:"50" doc:"the notice's document number (文号)"`
-	Picture    string   `json:"picture_id,omitempty" maxLength:"26" doc:"the file id of an uploaded picture to show at large size"`
-	Neighbours *bool    `json:"neighbours,omitempty" doc:"for a publicity period in a stairwell or building: lets the owners in the rest of the building or estate read the notice and object; true by default for the subject lift_scheme"`
 }
 
 func (d noticeDraft) toDraft() (notices.Draft, error) {
-	kind, known := model.NoticeKinds[d.Kind]
+	kind, known := model.NoticeKinds[d.KindName]
 	if !known {
 		return notices.Draft{}, fault.UnknownCode("body.kind", "没有这种公告", slices.Sorted(maps.Keys(model.NoticeKinds)))
 	}
-	draft := notices.Draft{
-		Kind: kind, Subject: d.Subject, Title: d.Title, Body: d.Body, AudienceType: d.Audience.Type,
-		AudienceID:    d.Audience.ID,
-		PublicityDays: d.Days, From: d.From, Until: d.Until, Pinned: d.Pinned, Urgent: d.Urgent, Files: d.Files,
-		Picture: d.Picture, Neighbours: d.Neighbours, Reference: d.Reference, Buildings: d.Buildings,
-	}
+	draft := d.Draft
+	draft.Kind = kind
+	draft.AudienceType = d.Audience.Type
+	draft.AudienceID = d.Audience.ID
 	if d.About != nil {
 		draft.AboutType, draft.AboutID, draft.AboutVersion = d.About.Type, d.About.ID, d.About.Version
 	}

@@ -43,22 +43,9 @@ func (h *handlers) publishNotice(ctx context.Context, in *struct {
 
 func (h *handlers) reviseNotice(ctx context.Context, in *struct {
 	NoticePath
-	Body struct {
-		Title  string   `json:"title" minLength:"1" maxLength:"100"`
-		Body   string   `json:"body" minLength:"1" maxLength:"20000"`
-		Reason string   `json:"reason" minLength:"1" maxLength:"500"`
-		Files  []string `json:"file_ids,omitempty" maxItems:"20" doc:"the file ids of all attachments of the new version; unchanged if omitted"`
-
-		Reference *string `json:"reference,omitempty" maxLength:"50" doc:"the document number (文号) of the new version; unchanged if omitted"`
-
-		From  *time.Time `json:"from,omitempty" doc:"the start time of the works, outage or meeting; unchanged if omitted"`
-		Until *time.Time `json:"until,omitempty" doc:"the end time of the works, outage or meeting; unchanged if omitted"`
-	}
+	Body notices.Revision
 }) (*api.Body[noticebody.NoticeBody], error) {
-	b := in.Body
-	return h.answerWithNotice(ctx)(h.Notices.Revise(ctx, api.Caller(ctx), in.ID, notices.Revision{
-		Title: b.Title, Body: b.Body, Reason: b.Reason, Files: b.Files, Reference: b.Reference, From: b.From, Until: b.Until,
-	}))
+	return h.answerWithNotice(ctx)(h.Notices.Revise(ctx, api.Caller(ctx), in.ID, in.Body))
 }
 
 func (h *handlers) withdrawNotice(ctx context.Context, in *staff.ReasonBody) (*api.Body[noticebody.NoticeBody], error) {

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/noticebody"
@@ -39,23 +38,15 @@ func (h *handlers) listObjections(ctx context.Context,
 
 func (h *handlers) enterObjection(ctx context.Context, in *struct {
 	NoticePath
-	Body struct {
-		Name       string     `json:"name" minLength:"1" maxLength:"50" doc:"the name of the person who wrote the objection"`
-		PropertyID string     `json:"property_id,omitempty" maxLength:"26"`
-		Text       string     `json:"text" minLength:"1" maxLength:"2000"`
-		ReceivedAt *time.Time `json:"received_at,omitempty" doc:"when the objection was received; this time decides whether it falls within the publicity period (公示)"`
-		Files      []string   `json:"file_ids,omitempty" maxItems:"9"`
-	}
+	Body notices.PaperObjection
 }) (*api.Body[noticebody.ObjectionBody], error) {
 	b := in.Body
-	o, err := h.Notices.EnterObjection(ctx, api.Caller(ctx), in.ID, notices.PaperObjection{
-		Name: b.Name, PropertyID: b.PropertyID, Words: b.Text, ReceivedAt: b.ReceivedAt, Papers: b.Files,
-	})
+	o, err := h.Notices.EnterObjection(ctx, api.Caller(ctx), in.ID, b)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(noticebody.Objection(notices.ObjectionView{Objection: *o, From: b.Name, Said: b.Text,
-		Papers: b.Files})), nil
+	return api.Answer(noticebody.Objection(notices.ObjectionView{Objection: *o, From: b.Name, Said: b.Words,
+		Papers: b.Papers})), nil
 }
 
 func (h *handlers) moveObjection(ctx context.Context, notice *model.Notice, in *struct {

@@ -2,7 +2,6 @@ package surveys
 
 import (
 	"context"
-	"time"
 
 	"gongdi/api"
 	"gongdi/api/body/noticebody"
@@ -71,27 +70,15 @@ func (h *handlers) onSurveyDoor(r api.Route) api.RouteOn[surveyDoor] {
 }
 
 type surveyDraft struct {
-	Title        string                  `json:"title" minLength:"1" maxLength:"100"`
-	Intro        string                  `json:"intro,omitempty" maxLength:"2000"`
-	Audience     noticebody.AudienceBody `json:"audience"`
-	Unit         model.SurveyUnit        `json:"unit" enum:"@survey_unit"`
-	Anonymous    bool                    `json:"anonymous,omitempty"`
-	ByDoor       bool                    `json:"by_door,omitempty" doc:"allows answers to be exported with their door numbers; a sentence that says so is appended to intro"`
-	FairlyCounts bool                    `json:"fairly_counts,omitempty" doc:"counts 基本满意 as satisfied"`
-	OpensAt      time.Time               `json:"opens_at"`
-	ClosesAt     time.Time               `json:"closes_at"`
-	Questions    []opinion.Question      `json:"questions"`
-	MotionID     string                  `json:"motion_id,omitempty" maxLength:"64" doc:"the id of a draft motion of kind willingness whose ballot shares one form with the survey (一户一表); the survey takes the motion's period"`
+	surveys.Draft
+	Audience noticebody.AudienceBody `json:"audience"`
 }
 
 func (d surveyDraft) toDraft() surveys.Draft {
-	return surveys.Draft{
-		Title: d.Title, Intro: d.Intro, AudienceType: d.Audience.Type, AudienceID: d.Audience.ID,
-		Unit:      d.Unit,
-		ByDoor:    d.ByDoor,
-		Anonymous: d.Anonymous, FairlyCounts: d.FairlyCounts, OpensAt: d.OpensAt, ClosesAt: d.ClosesAt,
-		Questions: d.Questions, MotionID: d.MotionID,
-	}
+	draft := d.Draft
+	draft.AudienceType = d.Audience.Type
+	draft.AudienceID = d.Audience.ID
+	return draft
 }
 
 func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surveybody.OpenedSurvey], error) {
@@ -202,20 +189,9 @@ func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *st
 func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struct {
 	SurveyPath
 	PropertyID string `path:"property_id"`
-	Body       struct {
-		Answers  opinion.Answers   `json:"answers,omitempty" doc:"the household's answers, if visit is answered"`
-		Visit    model.SurveyVisit `json:"visit,omitempty" enum:"@survey_visit" doc:"the outcome of the door visit; required unless take_back is set"`
-		Relation model.Relation    `json:"relation,omitempty" enum:"owner,tenant,family" doc:"the respondent's relation to the home"`
-		Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
-		Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"the file ids of scans of the paper form"`
-		TakeBack bool              `json:"take_back,omitempty" doc:"deletes the response that staff entered or accepted for the home; visit must not be answered"`
-		Late     bool              `json:"late,omitempty" doc:"allows the request after the survey's close, until late_until, to enter a response for a home that has none or to take back a late response"`
-	}
+	Body       surveys.Reply
 }) (*api.Body[surveybody.ResponseReceipt], error) {
-	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, surveys.Reply{
-		Answers: in.Body.Answers, Ticked: in.Body.Ticked, Relation: in.Body.Relation,
-		Visit: in.Body.Visit, Scans: in.Body.Scans, TakeBack: in.Body.TakeBack, Late: in.Body.Late,
-	})
+	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, in.Body)
 	if err != nil {
 		return nil, err
 	}
