@@ -30,12 +30,9 @@ func (h *handlers) listSurveys(ctx context.Context, in *struct {
 	Status model.SurveyStatus `query:"status" enum:"open,scheduled,closed"`
 }) (*api.Body[api.List[surveybody.SurveyBody]], error) {
 	rows, total, err := h.Surveys.ListMine(ctx, api.Caller(ctx), in.Status, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
 	now := h.Surveys.Now()
-	return api.Answer(api.ListOf(rows, total,
-		func(v model.Survey) surveybody.SurveyBody { return surveybody.Survey(&v, now) })), nil
+	return api.ConvertPage(rows, total, err,
+		func(v model.Survey) surveybody.SurveyBody { return surveybody.Survey(&v, now) })
 }
 
 type surveyForResident struct {

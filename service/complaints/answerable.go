@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/access"
@@ -33,8 +34,9 @@ const hostsByID = "SELECT c.id, c.merged_into, " + responsibleDepartment + " AS 
 	" AS standing, c.due_at, c.answered_at FROM complaints c WHERE c.id IN ?"
 
 // readHosts maps each case ID to the case that the office handles for it: the case itself, or the last case in its
-// chain of merges.
+// chain of merges. It ignores empty IDs.
 func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) {
+	ids = slicex.Filter(ids, func(id string) bool { return id != "" })
 	hosts := map[string]host{}
 	var further []string
 	for some := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(ids))), 2000) {
@@ -65,13 +67,7 @@ func (s *Service) readHosts(db *gorm.DB, ids []string) (map[string]host, error) 
 // status of its host, the case that it was merged into. In statistics by department, it is also counted under the
 // host's department. followHosts returns the hosts' earliest upcoming deadline, or the zero time.
 func (s *Service) followHosts(db *gorm.DB, groups []caseGroup, by GroupBy) (nextDue time.Time, _ error) {
-	var ids []string
-	for _, g := range groups {
-		if g.HostID != "" {
-			ids = append(ids, g.HostID)
-		}
-	}
-	hosts, err := s.readHosts(db, ids)
+	hosts, err := s.readHosts(db, slicex.Map(groups, func(g caseGroup) string { return g.HostID }))
 	for i := range groups {
 		h, isMerged := hosts[groups[i].HostID]
 		if !isMerged {
@@ -116,15 +112,12 @@ AND (status = 'merged' OR answered_at >= ?)`
 // CountAnswered counts, by estate, the cases of an area that were answered since the given time. A merged case counts
 // if the case it was merged into was answered.
 func (s *Service) CountAnswered(db *gorm.DB, area string, since time.Time) (map[string]int64, error) {
-	var cases []struct{ EstateID, MergedInto string }
-	if err := db.Raw(answeredOrMerged, access.Area(area), since).Scan(&cases).Error; err != nil {
-		return nil, fmt.Errorf("find the answered cases of area %s: %w", area, err)
+	type counted struct{ EstateID, MergedInto string }
+	cases, err := store.All[counted](db, "the answered cases of area "+area, answeredOrMerged, access.Area(area), since)
+	if err != nil {
+		return nil, err
 	}
-	ids := make([]string, len(cases))
-	for i, c := range cases {
-		ids[i] = c.MergedInto
-	}
-	hosts, err := s.readHosts(db, ids)
+	hosts, err := s.readHosts(db, slicex.Map(cases, func(c counted) string { return c.MergedInto }))
 	counts := map[string]int64{}
 	for _, c := range cases {
 		at := hosts[c.MergedInto].AnsweredAt
@@ -158,13 +151,7 @@ func (s *Service) attributeReturnsAndReopenings(db *gorm.DB, q *caseQuery, parts
 	if err := db.Raw(fmt.Sprintf(handlingSteps, s.fromCases(q)), q.args...).Scan(&steps).Error; err != nil {
 		return fmt.Errorf("read who returned or answered cases: %w", err)
 	}
-	var ids []string
-	for _, t := range steps {
-		if t.HostID != "" {
-			ids = append(ids, t.HostID)
-		}
-	}
-	hosts, err := s.readHosts(db, ids)
+	hosts, err := s.readHosts(db, slicex.Map(steps, func(t handlingStep) string { return t.HostID }))
 	if err != nil {
 		return err
 	}

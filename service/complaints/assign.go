@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
@@ -96,9 +97,7 @@ func (d *runningStep) chooseLead(category model.Category) ([]string, error) {
 	}
 	helpers := d.act.Co
 	if helpers == nil && !toCommunity {
-		for _, h := range d.r.helpersOf(category) {
-			helpers = append(helpers, h.Code)
-		}
+		helpers = slicex.Map(d.r.helpersOf(category), func(h model.Department) string { return h.Code })
 		if c.Warranty && category.DepartmentCode != model.StreetDepartment {
 			helpers = append(helpers, category.DepartmentCode)
 		}

@@ -1,12 +1,12 @@
 package complaints
 
 import (
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/county"
@@ -38,11 +38,8 @@ func setLead(c *model.Complaint, lead model.Department) {
 
 // readCommunity returns the community of a case in the form of a department, so that it can act as a handler.
 func readCommunity(db *gorm.DB, c *model.Complaint) (model.Department, error) {
-	community := model.Department{Code: model.CommunityHandler(c.AreaCode)}
-	if err := db.Raw(areaName, c.AreaCode).Scan(&community.Name).Error; err != nil {
-		return community, fmt.Errorf("name the community of case %s: %w", c.ID, err)
-	}
-	return community, nil
+	name, err := store.Value[string](db, "the name of the community of case "+c.ID, areaName, c.AreaCode)
+	return model.Department{Code: model.CommunityHandler(c.AreaCode), Name: name}, err
 }
 
 // findAssignableCommunity returns the community to which the street can assign a case, or else a message that explains

@@ -9,6 +9,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/support/messages"
@@ -162,13 +163,9 @@ func isAddition(step model.ComplaintStep) bool {
 		step.Step == model.StepMessage && step.ActorKind == string(model.ResidentSession)
 }
 
-func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) (n int) {
-	for _, step := range history {
-		if isAddition(step) && step.At.After(d.at.AddDate(0, 0, -1)) {
-			n++
-		}
-	}
-	return n
+func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) int {
+	since := d.at.AddDate(0, 0, -1)
+	return slicex.Count(history, func(step model.ComplaintStep) bool { return isAddition(step) && step.At.After(since) })
 }
 
 // notifyOfAddition notifies staff that a resident has added a message to their complaint. The street office is always

@@ -97,6 +97,7 @@ func (d *runningStep) findEstate() (*model.Estate, error) {
 // refuseCase validates that a refusal (不予受理) has a lawful reason, given as a code or named in the text, and records the
 // reason in the step.
 func (d *runningStep) refuseCase() error {
+	var lawful []string
 	for _, reason := range model.RefusalReasons {
 		named := d.act.Reason == "" && slices.ContainsFunc(strings.Fields(reason.Words),
 			func(w string) bool { return strings.Contains(d.act.Words, w) })
@@ -104,9 +105,6 @@ func (d *runningStep) refuseCase() error {
 			d.step.Detail = strings.TrimSuffix(reason.Label+"。"+reason.Note, "。")
 			return nil
 		}
-	}
-	lawful := make([]string, 0, len(model.RefusalReasons))
-	for _, reason := range model.RefusalReasons {
 		lawful = append(lawful, reason.Label)
 	}
 	return fault.ErrInvalid.At("body.reason", "不予受理须有法定理由："+strings.Join(lawful, "、"))

@@ -22,6 +22,7 @@ var ErrTooManyCases = fault.New(fault.TooLarge, "complaints_too_many", "一次�
 
 const mostExported = 10_000
 
+// answersOf selects the encrypted answers of some cases that were not withdrawn, each case's latest one last.
 const answersOf = `SELECT s.complaint_id AS id, s.words AS text FROM complaint_steps s
 WHERE s.step = 'answer' AND s.withdrawn_at IS NULL AND s.complaint_id IN ? ORDER BY s.complaint_id, s.number`
 
@@ -43,9 +44,9 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		return ErrTooManyCases
 	}
 	db := s.DB.Read(ctx)
-	answers, err := s.latestAnswers(db, rows)
+	answers, err := readTexts(db, answersOf, slicex.Map(rows, func(l ListedCase) string { return l.ID }))
 	if err != nil {
-		return err
+		return fmt.Errorf("read answers: %w", err)
 	}
 	labels, err := store.ReadNames(db, "SELECT code, label FROM complaint_categories ORDER BY valid_from")
 	if err != nil {
@@ -80,16 +81,6 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		return err
 	}
 	return document.CaseList(w, lines, from)
-}
-
-// latestAnswers returns each case's latest answer that was not withdrawn, still encrypted, by case ID.
-func (s *Service) latestAnswers(db *gorm.DB, rows []ListedCase) (map[string]string, error) {
-	ids := slicex.Map(rows, func(l ListedCase) string { return l.ID })
-	answers, err := readTexts(db, answersOf, ids)
-	if err != nil {
-		return nil, fmt.Errorf("read answers: %w", err)
-	}
-	return answers, nil
 }
 
 // readOutwardAnswer decrypts an answer to a case, and hides in it what departments may not read.

@@ -343,16 +343,10 @@ WHERE estate_id = ? AND filed_at >= ? AND status NOT IN ('refused', 'merged') GR
 // CountByCategory counts, by category code, the cases of an estate that were filed since the given time. Refused and
 // merged cases are left out.
 func CountByCategory(db *gorm.DB, estateID string, since time.Time) (map[string]int64, error) {
-	var rows []struct {
+	type counted struct {
 		Code string
 		N    int64
 	}
-	if err := db.Raw(casesByCategory, estateID, since).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("count the cases of estate %s: %w", estateID, err)
-	}
-	cases := map[string]int64{}
-	for _, r := range rows {
-		cases[r.Code] = r.N
-	}
-	return cases, nil
+	rows, err := store.All[counted](db, "the count of the cases of estate "+estateID, casesByCategory, estateID, since)
+	return slicex.ToMap(rows, func(r counted) (string, int64) { return r.Code, r.N }), err
 }

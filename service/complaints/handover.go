@@ -11,6 +11,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -65,10 +66,7 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *mod
 
 func chooseRecipients(o *CaseView, department string) (names []string) {
 	if department == "" && len(o.WithoutAccount) > 0 {
-		for _, handler := range o.WithoutAccount {
-			names = append(names, handler.Name)
-		}
-		return names
+		return slicex.Map(o.WithoutAccount, func(h PaperHandler) string { return h.Name })
 	}
 	for _, handler := range o.Handlers {
 		if handler.DepartmentCode == cmp.Or(department, o.DepartmentCode) {

@@ -287,11 +287,8 @@ func (t *ticketImport) insertTicket(ctx context.Context, tx *gorm.DB, f Filing, 
 	if err != nil {
 		return filed, err
 	}
-	err = tx.Exec("INSERT INTO hotline_tickets (ticket, complaint_id) VALUES (?, ?)", key, filed.Case.ID).Error
-	if err != nil {
-		return filed, fmt.Errorf("note a ticket: %w", err)
-	}
-	return filed, nil
+	const insert = "INSERT INTO hotline_tickets (ticket, complaint_id) VALUES (?, ?)"
+	return filed, store.Exec(tx, "note a ticket", insert, key, filed.Case.ID)
 }
 
 // ticketRows reads the rows below the header of each sheet that has one.

@@ -3,7 +3,6 @@ package complaints
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
@@ -90,9 +89,9 @@ func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, depa
 			return d.refuseState()
 		}
 		code := cmp.Or(department, d.c.DepartmentCode)
-		var parts []model.ComplaintHandler
-		if err := d.tx.Raw(partOf, id, code).Scan(&parts).Error; err != nil {
-			return fmt.Errorf("find a department's part in case %s: %w", id, err)
+		part, err := findPart(d.tx, id, code)
+		if err != nil {
+			return err
 		}
 		handlers, err := listPaperHandlers(d.tx, d.c)
 		if err != nil {
@@ -101,7 +100,7 @@ func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, depa
 		i := slices.IndexFunc(handlers, func(h PaperHandler) bool { return h.Code == code })
 		d.act = StepRequest{Step: complaint.Answer, Words: text, Files: fileIDs}
 		switch {
-		case len(parts) == 0:
+		case part == nil:
 			return fault.InvalidField("body.department", notAHandler)
 		case i < 0:
 			return errHasAccount
@@ -110,7 +109,7 @@ func (s *Service) RecordReply(ctx context.Context, caller model.Caller, id, depa
 		case handlers[i].Lead:
 			return d.takeLeadStep(complaint.Answered)
 		}
-		d.part = &parts[0]
+		d.part = part
 		d.author = handlers[i].Name
 		return d.saveHelperStep()
 	})

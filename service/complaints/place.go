@@ -3,13 +3,13 @@ package complaints
 import (
 	"context"
 	"errors"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/access"
 	"gongdi/service/support/county"
@@ -72,15 +72,14 @@ func findPlace(db *gorm.DB, caller model.Caller, estateID, street string) (area 
 		}
 		return findResidentPlace(db, caller.ID, street)
 	}
-	var e model.Estate
-	err := db.Raw(estateByID, estateID).Take(&e).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && isStaff && !caller.Covers(e.AreaCode) {
+	e, err := store.First[model.Estate](db, "estate "+estateID, estateByID, estateID)
+	if err != nil {
+		return "", nil, err
+	}
+	if e == nil || isStaff && !caller.Covers(e.AreaCode) {
 		return "", nil, errNoEstate
 	}
-	if err != nil {
-		return "", nil, fmt.Errorf("find estate %s: %w", estateID, err)
-	}
-	return e.AreaCode, &e, nil
+	return e.AreaCode, e, nil
 }
 
 // findResidentPlace returns the area for a resident's report that names no estate. It uses the first of these that

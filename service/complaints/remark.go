@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"gorm.io/gorm"
@@ -100,7 +99,7 @@ AND +estate_id = (SELECT estate_id FROM properties WHERE id = ?) ORDER BY filed_
 		if err != nil {
 			return nil, fmt.Errorf("decrypt case %s: %w", c.ID, err)
 		}
-		if !slices.ContainsFunc(texts, func(text string) bool { return !strings.Contains(words, text) }) {
+		if containsAll(words, texts) {
 			ids = append(ids, c.ID)
 		}
 	}

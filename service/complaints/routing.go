@@ -251,11 +251,9 @@ func (s *Service) Categories(ctx context.Context, caller model.Caller, estateID 
 	if err != nil {
 		return nil, err
 	}
-	out := make([]RoutedCategory, 0, len(r.categories))
-	for _, c := range r.categories {
-		out = append(out, RoutedCategory{Category: c, Department: r.leadOf(c), Co: r.helpersOf(c), Clause: r.findClause(c)})
-	}
-	return out, nil
+	return slicex.Map(r.categories, func(c model.Category) RoutedCategory {
+		return RoutedCategory{Category: c, Department: r.leadOf(c), Co: r.helpersOf(c), Clause: r.findClause(c)}
+	}), nil
 }
 
 // Suggest proposes case categories for a text, each with the keyword that matched. If the text mentions a danger, it

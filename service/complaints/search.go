@@ -82,7 +82,7 @@ func (s *Service) searchTexts(db *gorm.DB, caller model.Caller, q *caseQuery, wo
 	for i := range words {
 		words[i] = foldText(words[i])
 	}
-	matches := func(text string) bool { return containsAll(text, words) || mentionsDoor(text) }
+	matches := func(text string) bool { return containsAll(foldText(text), words) || mentionsDoor(text) }
 	hasDigits := someDigit.MatchString(strings.Join(words, ""))
 	found := []string{}
 	const columns = "c.id, c.words, c.place, c.summary, COALESCE(c.outward_text, ''), COALESCE(c.outward_place, '') "
@@ -185,14 +185,8 @@ func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, te
 	return rows.Err()
 }
 
-func containsAll(text string, words []string) bool {
-	text = foldText(text)
-	for _, word := range words {
-		if !strings.Contains(text, word) {
-			return false
-		}
-	}
-	return true
+func containsAll(text string, parts []string) bool {
+	return !slices.ContainsFunc(parts, func(part string) bool { return !strings.Contains(text, part) })
 }
 
 // foldText removes spaces, and the differences of width and of case in Latin letters.

@@ -346,14 +346,13 @@ func (d *runningStep) findOwnPart() error {
 	case d.caller.Role != model.RoleDepartment:
 		return nil
 	}
-	var parts []model.ComplaintHandler
-	if err := d.tx.Raw(partOf, d.c.ID, d.caller.Department).Scan(&parts).Error; err != nil {
-		return fmt.Errorf("find a department's part in case %s: %w", d.c.ID, err)
+	part, err := findPart(d.tx, d.c.ID, d.caller.Department)
+	if err != nil {
+		return err
 	}
-	switch {
-	case len(parts) > 0:
-		d.part = &parts[0]
-	case d.c.DepartmentCode != d.caller.Department || isOnlyProposed(d.c):
+	d.part = part
+	isLead := d.c.DepartmentCode == d.caller.Department && !isOnlyProposed(d.c)
+	if part == nil && !isLead {
 		return fault.ErrNotFound
 	}
 	return nil
@@ -367,7 +366,11 @@ func isOnlyProposed(c *model.Complaint) bool {
 	return c.Danger == model.NoDanger && slices.Contains(proposalStates, c.Status)
 }
 
-const partOf = "SELECT * FROM complaint_handlers WHERE complaint_id = ? AND department_code = ?"
+// findPart returns the handler row of a department in a case, or nil if it has none.
+func findPart(db *gorm.DB, id, department string) (*model.ComplaintHandler, error) {
+	const query = "SELECT * FROM complaint_handlers WHERE complaint_id = ? AND department_code = ?"
+	return store.First[model.ComplaintHandler](db, "a department's part in case "+id, query, id, department)
+}
 
 // checkAllowed returns an ErrStep unless the requested step is among allowed.
 func (d *runningStep) checkAllowed(allowed []complaint.Step) error {

@@ -2,10 +2,10 @@ package notices
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
@@ -19,14 +19,11 @@ ORDER BY made_at DESC, id DESC LIMIT 1`
 // nil if there is none.
 func (s *Service) ReadMailing(ctx context.Context, caller model.Caller, n *model.Notice) (*messages.Mailing, error) {
 	db := s.DB.Read(ctx)
-	var sent []model.Broadcast
-	if err := db.Raw(lastBroadcastSent, n.ID).Scan(&sent).Error; err != nil {
-		return nil, fmt.Errorf("find the message of notice %s: %w", n.ID, err)
-	}
-	if len(sent) == 0 {
-		return nil, nil
+	sent, err := store.First[model.Broadcast](db, "the message of notice "+n.ID, lastBroadcastSent, n.ID)
+	if err != nil || sent == nil {
+		return nil, err
 	}
 	audience := audienceOf(caller, n, false)
 	homes, err := registry.ListAddressees(db, caller, n.ID, gorm.Expr(audience.Where, audience.Args...), s.Now())
-	return &messages.Mailing{Kinds: []string{"notice"}, Since: sent[0].MadeAt, Households: homes}, err
+	return &messages.Mailing{Kinds: []string{"notice"}, Since: sent.MadeAt, Households: homes}, err
 }

@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -77,15 +76,10 @@ func (s *Service) Deliver(ctx context.Context) error {
 
 func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err error) {
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		var b model.Broadcast
-		err := tx.Raw(s.DB.Locked(broadcastByID), id).Take(&b).Error
-		// The broadcast was deleted, or another replica has finished it.
-		if errors.Is(err, gorm.ErrRecordNotFound) || err == nil && b.DoneAt != nil {
+		b, err := store.First[model.Broadcast](tx, "broadcast "+id, s.DB.Locked(broadcastByID), id)
+		if err != nil || b == nil || b.DoneAt != nil { // It was deleted, or another replica has finished it.
 			more = false
-			return nil
-		}
-		if err != nil {
-			return fmt.Errorf("hold broadcast %s: %w", id, err)
+			return err
 		}
 		n, err := readNotice(tx, noticeByID, b.NoticeID)
 		if err != nil {
@@ -137,10 +131,7 @@ type Progress struct {
 
 // ProgressOf returns the delivery progress of a notice's latest broadcast.
 func (s *Service) ProgressOf(ctx context.Context, noticeID string) (Progress, error) {
-	var last model.Broadcast
-	if err := s.DB.Read(ctx).Raw("SELECT * FROM broadcasts WHERE notice_id = ? ORDER BY made_at DESC, id DESC LIMIT 1",
-		noticeID).Scan(&last).Error; err != nil {
-		return Progress{}, fmt.Errorf("read how far notice %s has come: %w", noticeID, err)
-	}
-	return Progress{Told: last.Told, Done: last.DoneAt != nil}, nil
+	const query = "SELECT * FROM broadcasts WHERE notice_id = ? ORDER BY made_at DESC, id DESC LIMIT 1"
+	last, err := store.Value[model.Broadcast](s.DB.Read(ctx), "the progress of notice "+noticeID, query, noticeID)
+	return Progress{Told: last.Told, Done: last.DoneAt != nil}, err
 }

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -19,10 +20,11 @@ import (
 // ObjectionView is an objection (异议) to a notice, with its texts decrypted, its attachments and its dated steps.
 type ObjectionView struct {
 	model.Objection
-	Label, From, Said string
-	Papers            []string
-	Steps             []ObjectionStepView
-	Overdue           bool // past its deadline and unanswered; see isUnansweredLate
+	Label      string
+	From, Said string              `gorm:"-"`
+	Papers     []string            `gorm:"-"`
+	Steps      []ObjectionStepView `gorm:"-"`
+	Overdue    bool                `gorm:"-"` // past its deadline and unanswered; see isUnansweredLate
 }
 
 // ObjectionStepView is one step in the handling of an objection, with its text decrypted.
@@ -33,37 +35,30 @@ type ObjectionStepView struct {
 
 // ObjectionsTo lists the objections to a notice, the oldest first. If residentID is set, it lists only that resident's.
 func (s *Service) ObjectionsTo(ctx context.Context, noticeID, residentID string) ([]ObjectionView, error) {
-	db := s.DB.Read(ctx)
-	var rows []struct {
-		model.Objection
-		Label string
-	}
-	err := db.Raw(`SELECT o.*, COALESCE(p.label, '') AS label FROM objections o
+	const query = `SELECT o.*, COALESCE(p.label, '') AS label FROM objections o
 LEFT JOIN properties p ON p.id = o.property_id
-WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`, noticeID, residentID,
-		residentID).Scan(&rows).Error
-	if err != nil {
-		return nil, fmt.Errorf("list the objections to notice %s: %w", noticeID, err)
+WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`
+	db := s.DB.Read(ctx)
+	all, err := store.All[ObjectionView](db, "the objections to notice "+noticeID, query, noticeID, residentID, residentID)
+	if err != nil || len(all) == 0 {
+		return nil, err
 	}
-	out, ids := make([]ObjectionView, 0, len(rows)), make([]string, 0, len(rows))
-	for _, row := range rows {
-		said, errWords := s.Vault.Decrypt(objectionWords, row.Words)
-		from, errName := s.Vault.Decrypt(objectionName, row.Name)
+	for i := range all {
+		o := &all[i]
+		var errWords, errName error
+		o.Said, errWords = s.Vault.Decrypt(objectionWords, o.Words)
+		o.From, errName = s.Vault.Decrypt(objectionName, o.Name)
 		if err := errors.Join(errWords, errName); err != nil {
-			return nil, fmt.Errorf("read objection %s: %w", row.ID, err)
+			return nil, fmt.Errorf("read objection %s: %w", o.ID, err)
 		}
-		out, ids = append(out, ObjectionView{Objection: row.Objection, Label: row.Label, Said: said, From: from,
-			Papers: []string{}, Overdue: s.isUnansweredLate(row.Status, row.DueOn)}), append(ids, row.ID)
+		o.Overdue = s.isUnansweredLate(o.Status, o.DueOn)
 	}
-	return out, s.withSteps(db, out, ids)
+	return all, s.withSteps(db, all)
 }
 
-// withSteps adds the handling history and the attachments to each of the given objections (异议). The argument ids holds
-// the objections' IDs, in the same order.
-func (s *Service) withSteps(db *gorm.DB, to []ObjectionView, ids []string) error {
-	if len(ids) == 0 {
-		return nil
-	}
+// withSteps adds the handling history and the attachments to each of the given objections (异议).
+func (s *Service) withSteps(db *gorm.DB, to []ObjectionView) error {
+	ids := slicex.Map(to, func(o ObjectionView) string { return o.ID })
 	steps, err := store.All[model.ObjectionStep](db, "the steps of objections",
 		"SELECT * FROM objection_steps WHERE objection_id IN ? ORDER BY objection_id, number", ids)
 	if err != nil {
@@ -74,7 +69,7 @@ func (s *Service) withSteps(db *gorm.DB, to []ObjectionView, ids []string) error
 		return err
 	}
 	for i := range to {
-		to[i].Papers = append(to[i].Papers, papers[to[i].ID]...)
+		to[i].Papers = papers[to[i].ID]
 	}
 	for _, step := range steps {
 		words, err := s.Vault.Decrypt(stepWords, step.Words)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
@@ -100,12 +101,7 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, n *model.No
 	}
 	q.Pending = true
 	homes, total, err := s.ReadersOf(ctx, caller, n, q)
-	if err != nil {
-		return nil, 0, err
-	}
-	rows := make([]document.Reminder, 0, len(homes))
-	for _, h := range homes {
-		rows = append(rows, document.Reminder{Estate: h.Estate, Building: h.Building, Unit: h.Unit, Homes: h.Label})
-	}
-	return rows, total, nil
+	return slicex.Map(homes, func(h Reader) document.Reminder {
+		return document.Reminder{Estate: h.Estate, Building: h.Building, Unit: h.Unit, Homes: h.Label}
+	}), total, err
 }

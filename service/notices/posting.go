@@ -9,6 +9,7 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -17,7 +18,7 @@ import (
 // PostingView is the record that a notice was posted on site (现场张贴), with its photos.
 type PostingView struct {
 	model.Posting
-	Pictures []string
+	Pictures []string `gorm:"-"`
 }
 
 func postingPictures(id string) model.About { return model.About{Type: "notice_posting", ID: id} }
@@ -51,20 +52,17 @@ func (s *Service) RecordPosting(ctx context.Context, caller model.Caller, n *mod
 // Postings returns the records of where a notice was posted on site (现场张贴), in the order in which they were entered.
 func (s *Service) Postings(ctx context.Context, noticeID string) ([]PostingView, error) {
 	db := s.DB.Read(ctx)
-	var rows []model.Posting
-	if err := db.Raw("SELECT * FROM notice_postings WHERE notice_id = ? ORDER BY at, id",
-		noticeID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("list the posted sheets of notice %s: %w", noticeID, err)
+	postings, err := store.All[PostingView](db, "the posted sheets of notice "+noticeID,
+		"SELECT * FROM notice_postings WHERE notice_id = ? ORDER BY at, id", noticeID)
+	if err != nil {
+		return nil, err
 	}
-	out, ids := make([]PostingView, 0, len(rows)), make([]string, 0, len(rows))
-	for _, row := range rows {
-		out, ids = append(out, PostingView{Posting: row, Pictures: []string{}}), append(ids, row.ID)
-	}
+	ids := slicex.Map(postings, func(p PostingView) string { return p.ID })
 	pictures, err := files.IDsOf(db, postingPictures("").Type, ids)
-	for i := range out {
-		out[i].Pictures = append(out[i].Pictures, pictures[out[i].ID]...)
+	for i, p := range postings {
+		postings[i].Pictures = pictures[p.ID]
 	}
-	return out, err
+	return postings, err
 }
 
 // noticeOf maps the types of record that hold a notice's files to the query for the ID of that record's notice.

@@ -71,10 +71,7 @@ ORDER BY ends_on DESC LIMIT 1`
 func FindSchemePublicityEnd(tx *gorm.DB, placeID string, from, until quantity.Date) (quantity.Date, error) {
 	last, err := store.Value[string](tx, "the publicity of the schemes of "+placeID, schemePublicityEnd, placeID,
 		model.Publicity, model.NoticePublished, SchemeSubject, from, until)
-	if err != nil {
-		return "", err
-	}
-	return quantity.Date(last), nil
+	return quantity.Date(last), err
 }
 
 // Publicity summarises the publicity periods (公示) of a scheme: when the latest one ends, and the unresolved objections.

@@ -18,8 +18,8 @@ import (
 func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n *model.Notice,
 	propertyIDs []string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if n.Stage != model.NoticePublished || !wasShown(n, s.Now()) {
-			return ErrNotPublished
+		if err := refuseUnlessShown(n, s.Now()); err != nil {
+			return err
 		}
 		var there []string
 		query := "SELECT p.id " + registry.HomesJoined + "WHERE p.id IN ? AND ? AND ?"

@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -144,10 +145,9 @@ func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, u
 	if len(properties) == 0 {
 		return nil
 	}
-	rows := make([]model.NoticeRead, 0, len(properties))
-	for _, id := range properties {
-		rows = append(rows, model.NoticeRead{NoticeID: n.ID, PropertyID: id, Version: n.Version})
-	}
+	rows := slicex.Map(properties, func(id string) model.NoticeRead {
+		return model.NoticeRead{NoticeID: n.ID, PropertyID: id, Version: n.Version}
+	})
 	err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error
 	if err == nil {
 		err = tx.Exec(forgetEarlier, n.Version, n.ID, properties, n.Version).Error

@@ -204,7 +204,7 @@ func (s *Service) Suggestions(ctx context.Context, id, residentID string) ([]Sug
 	}
 	out := make([]SuggestionOnScheme, 0, len(rows))
 	for _, g := range rows {
-		h := SuggestionOnScheme{SuggestionView: g.SuggestionView, On: g.About}
+		h := SuggestionOnScheme{SuggestionView: g, On: g.AboutVersion}
 		if g.Status == model.SuggestionAdopted {
 			at := slices.IndexFunc(versions, func(v model.SchemeVersion) bool { return v.PublishedAt.After(*g.AnsweredAt) })
 			if at >= 0 {

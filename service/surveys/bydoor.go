@@ -115,9 +115,7 @@ func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *mode
 	if err != nil {
 		return err
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "export", "逐户答卷，含房号")
-	})
+	return s.recordAccess(ctx, caller, v, "export", "逐户答卷，含房号")
 }
 
 func (s *Service) addDoorRows(add func(...any), questions []opinion.Question, doors []doorAnswer) error {

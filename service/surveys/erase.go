@@ -42,16 +42,13 @@ WHERE survey_id = ? AND content <> '' LIMIT 500) AS due)`
 // Law: PIPL art. 19, art. 47.
 func (s *Service) Erase(ctx context.Context, before time.Time) error {
 	for after := ""; ctx.Err() == nil; {
-		var over []model.Survey
-		if err := s.DB.Read(ctx).Raw(toErase, map[string]any{"before": before,
-			"after": after}).Scan(&over).Error; err != nil {
-			return fmt.Errorf("find which surveys have expired: %w", err)
+		args := map[string]any{"before": before, "after": after}
+		over, err := store.First[model.Survey](s.DB.Read(ctx), "an expired survey", toErase, args)
+		if err != nil || over == nil {
+			return err
 		}
-		if len(over) == 0 {
-			return nil
-		}
-		after = over[0].ID
-		if err := s.eraseAnswers(ctx, &over[0]); err != nil {
+		after = over.ID
+		if err := s.eraseAnswers(ctx, over); err != nil {
 			return err
 		}
 	}

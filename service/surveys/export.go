@@ -11,8 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -225,9 +223,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 			progress(int64(len(coded.Rows)), max(int64(len(coded.Rows)), r.Counted))
 		})
 	}
-	return r, coded, errors.Join(err, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "export", "")
-	}))
+	return r, coded, errors.Join(err, s.recordAccess(ctx, caller, v, "export", ""))
 }
 
 // homeWords maps the export columns that describe the respondent to their Chinese headings.

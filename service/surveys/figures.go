@@ -228,7 +228,7 @@ func (s *Service) storeFigures(ctx context.Context, v *model.Survey) error {
 func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 	parts := slices.Sorted(maps.Keys(k.changes))
 	for some := range slices.Chunk(parts, 300) {
-		before, err := s.readTallies(tx, k, some)
+		before, err := s.queryTallies(tx, k, talliesByID, slicex.Map(some, k.tallyID))
 		if err != nil {
 			return err
 		}
@@ -247,13 +247,6 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 }
 
 const talliesByID = "SELECT * FROM survey_tallies WHERE id IN ?"
-
-// readTallies returns a survey's stored answer counts for the given groups of respondents. Each key in parts names all
-// respondents or one subgroup, such as a building.
-func (s *Service) readTallies(db *gorm.DB, k *storedFigures, parts []string) (map[string]*opinion.Tally, error) {
-	ids := slicex.Map(parts, func(part string) string { return k.tallyID(part) })
-	return s.queryTallies(db, k, talliesByID, ids)
-}
 
 // queryTallies runs a query for some stored tallies of a survey, and returns them as openTallies does.
 func (s *Service) queryTallies(db *gorm.DB, k *storedFigures, query string,

@@ -8,7 +8,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -19,21 +18,13 @@ const surveyByMotion = "SELECT * FROM surveys WHERE motion_id = ?"
 
 // OfMotion returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none.
 func OfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
-	return surveyOfMotion(tx, surveyByMotion, motionID)
+	return store.First[model.Survey](tx, "the survey of motion "+motionID, surveyByMotion, motionID)
 }
 
 // LockOfMotion returns the questionnaire that is attached to a motion's ballot (一户一表), or nil if there is none. It
 // locks the survey's row until the transaction ends.
 func (s *Service) LockOfMotion(tx *gorm.DB, motionID string) (*model.Survey, error) {
-	return surveyOfMotion(tx, s.DB.Locked(surveyByMotion), motionID)
-}
-
-func surveyOfMotion(tx *gorm.DB, query, motionID string) (*model.Survey, error) {
-	v, err := readSurvey(tx, query, motionID)
-	if errors.Is(err, fault.ErrNotFound) {
-		return nil, nil
-	}
-	return v, err
+	return store.First[model.Survey](tx, "the survey of motion "+motionID, s.DB.Locked(surveyByMotion), motionID)
 }
 
 // DetachFromMotion detaches a draft survey from its motion once that motion is gone, which makes it a standalone draft

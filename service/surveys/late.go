@@ -93,12 +93,9 @@ func checkLateReplacement(earlier, paper *model.SurveyResponse) error {
 // none.
 func describeLate(db *gorm.DB, surveyID string) (string, error) {
 	const query = "SELECT COUNT(*) FROM survey_responses WHERE survey_id = ? AND late = 1"
-	var late int64
-	if err := db.Raw(query, surveyID).Scan(&late).Error; err != nil {
-		return "", fmt.Errorf("count the late answers of survey %s: %w", surveyID, err)
-	}
-	if late == 0 {
-		return "", nil
+	late, err := store.Value[int64](db, "the count of the late answers of survey "+surveyID, query, surveyID)
+	if err != nil || late == 0 {
+		return "", err
 	}
 	return fmt.Sprintf("截止后补录或核对计入的有 %d 份。", late), nil
 }

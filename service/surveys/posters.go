@@ -3,6 +3,7 @@ package surveys
 import (
 	"context"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/document"
@@ -42,9 +43,7 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Su
 	}
 	q.Pending = true
 	doors, total, err := s.Doors(ctx, caller, v, q)
-	rows := make([]document.Reminder, 0, len(doors))
-	for _, d := range doors {
-		rows = append(rows, document.Reminder{Estate: d.Estate, Building: d.Building, Unit: d.Unit, Homes: d.Label})
-	}
-	return rows, total, err
+	return slicex.Map(doors, func(d Door) document.Reminder {
+		return document.Reminder{Estate: d.Estate, Building: d.Building, Unit: d.Unit, Homes: d.Label}
+	}), total, err
 }

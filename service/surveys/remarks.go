@@ -8,7 +8,6 @@ import (
 
 	"gorm.io/gorm"
 
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/registry"
@@ -77,9 +76,7 @@ func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model
 		return Remarks{}, err
 	}
 	list.Items = list.Items[min(p.Offset, list.Total):min(p.Offset+p.Limit, list.Total)]
-	return list, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "read response", "不满意和留了话的各户，含房号")
-	})
+	return list, s.recordAccess(ctx, caller, v, "read response", "不满意和留了话的各户，含房号")
 }
 
 // readRemarks returns all remarks of a survey with their outcomes, or those of one home if home is not empty.

@@ -14,11 +14,9 @@ const responseOfParty = "SELECT * FROM survey_responses WHERE survey_id = ? AND 
 
 // lockResponse locks and returns the response of a household or person. Its ID is empty if there is none.
 func (s *Service) lockResponse(tx *gorm.DB, surveyID, partyID string) (*model.SurveyResponse, error) {
-	var row model.SurveyResponse
-	if err := tx.Raw(s.DB.Locked(responseOfParty), surveyID, partyID).Scan(&row).Error; err != nil {
-		return nil, fmt.Errorf("read an answer of survey %s: %w", surveyID, err)
-	}
-	return &row, nil
+	row, err := store.Value[model.SurveyResponse](tx, "an answer of survey "+surveyID, s.DB.Locked(responseOfParty),
+		surveyID, partyID)
+	return &row, err
 }
 
 // insertResponse stores the single response of a household or person, replacing an earlier one where that is allowed.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
@@ -94,9 +95,6 @@ func (s *Service) nameEstates(ctx context.Context, v *model.Survey) (string, err
 	}
 	const query = `SELECT name FROM estates
 WHERE id IN (SELECT estate_id FROM survey_homes WHERE survey_id = ?) ORDER BY name`
-	var names []string
-	if err := s.DB.Read(ctx).Raw(query, v.ID).Scan(&names).Error; err != nil {
-		return "", fmt.Errorf("name the estates of survey %s: %w", v.ID, err)
-	}
-	return strings.Join(names, "、"), nil
+	names, err := store.All[string](s.DB.Read(ctx), "the estates of survey "+v.ID, query, v.ID)
+	return strings.Join(names, "、"), err
 }

@@ -3,9 +3,8 @@ package surveys
 import (
 	"context"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/files"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -34,7 +33,7 @@ func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Su
 	if err != nil {
 		return nil, err
 	}
-	a := &HouseholdAnswer{SurveyResponse: *row, ScanIDs: []string{}}
+	a := &HouseholdAnswer{SurveyResponse: *row}
 	if v.MotionID != "" { // The answers came with a ballot.
 		a.AnsweredAt = model.HideTimeOfDay(a.AnsweredAt)
 	}
@@ -42,13 +41,9 @@ func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Su
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range scans {
-		a.ScanIDs = append(a.ScanIDs, f.ID)
-	}
+	a.ScanIDs = slicex.Map(scans, func(f model.File) string { return f.ID })
 	if a.Whole, err = s.answersOf(&a.SurveyResponse); err != nil {
 		return nil, err
 	}
-	return a, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, "read response", "")
-	})
+	return a, s.recordAccess(ctx, caller, v, "read response", "")
 }

@@ -2,11 +2,9 @@ package surveys
 
 import (
 	"context"
-	"errors"
 	"fmt"
 
-	"gorm.io/gorm"
-
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 )
@@ -24,10 +22,9 @@ type WishPart struct {
 // Wishes holds the renewal works (改造内容) asked for in a survey, in total and by place, as the policy
 // 「一区一个方案、一栋一个方案、一单元一个方案」 requires.
 type Wishes struct {
-	Survey *model.Survey
-	Whole  WishPart
-	Kept   bool // the survey supports the requested breakdown
-	Parts  []WishPart
+	Whole WishPart
+	Kept  bool // the survey supports the requested breakdown
+	Parts []WishPart
 }
 
 // Wishes ranks the renewal works (改造内容) that respondents asked for in a survey, in total and by the given level.
@@ -36,7 +33,7 @@ func (s *Service) Wishes(ctx context.Context, v *model.Survey, by Slicing) (*Wis
 	if err != nil {
 		return nil, err
 	}
-	w := &Wishes{Survey: v, Kept: r.Kept, Parts: make([]WishPart, 0, len(r.Slices)), Whole: WishPart{
+	w := &Wishes{Kept: r.Kept, Parts: make([]WishPart, 0, len(r.Slices)), Whole: WishPart{
 		Label: v.AudienceLabel, Base: r.Base, Responses: r.Responses, Rate: r.Rate, Hidden: r.Hidden,
 		Wishes: opinion.Wishes(r.Questions),
 	}}
@@ -69,26 +66,23 @@ func (s *Service) WishesOf(ctx context.Context, level model.AudienceType, id str
 	if !known {
 		return nil, WishPart{}, nil
 	}
-	var v model.Survey
-	err := s.DB.Read(ctx).Raw(fmt.Sprintf(latestWishes, l.column), s.Now(), id).Take(&v).Error
-	if errors.Is(err, gorm.ErrRecordNotFound) {
-		return nil, WishPart{}, nil
+	query := fmt.Sprintf(latestWishes, l.column)
+	v, err := store.First[model.Survey](s.DB.Read(ctx), "the survey of wishes of place "+id, query, s.Now(), id)
+	if err != nil || v == nil {
+		return nil, WishPart{}, err
 	}
-	if err != nil {
-		return nil, WishPart{}, fmt.Errorf("find the survey of wishes of %s %s: %w", level, id, err)
-	}
-	w, err := s.Wishes(ctx, &v, l.by)
+	w, err := s.Wishes(ctx, v, l.by)
 	if err != nil {
 		return nil, WishPart{}, err
 	}
 	if v.Anonymous && v.AudienceID == id {
 		w.Whole.Key = id
-		return &v, w.Whole, nil
+		return v, w.Whole, nil
 	}
 	for _, part := range w.Parts {
 		if part.Key == id {
-			return &v, part, nil
+			return v, part, nil
 		}
 	}
-	return &v, WishPart{Key: id, Hidden: !w.Kept}, nil
+	return v, WishPart{Key: id, Hidden: !w.Kept}, nil
 }

@@ -1,6 +1,7 @@
 package surveys
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"slices"
@@ -63,13 +64,9 @@ var heads = [columns]document.Head{
 	consentColumn: {Name: "改造意愿题", Width: 11}, overallColumn: {Name: "总体评价题", Width: 11},
 }
 
-var typeWords = []struct {
-	of   opinion.Type
-	word string
-}{
-	{opinion.Single, "单选"}, {opinion.Multiple, "多选"}, {opinion.Satisfaction, "满意度"}, {opinion.Scale,
-		"打分"}, {opinion.Ranking, "排序"},
-	{opinion.Number, "数字"}, {opinion.Text, "文字"}, {opinion.YesNo, "是否"},
+var typeWords = map[opinion.Type]string{
+	opinion.Single: "单选", opinion.Multiple: "多选", opinion.Satisfaction: "满意度", opinion.Scale: "打分",
+	opinion.Ranking: "排序", opinion.Number: "数字", opinion.Text: "文字", opinion.YesNo: "是否",
 }
 
 // lineWord is the workbook's name for the question type of a fill-in blank after an option, usually "other" (其他).
@@ -150,12 +147,7 @@ func typeWord(q *opinion.Question) string {
 	case q.Inline:
 		return lineWord
 	}
-	for _, t := range typeWords {
-		if t.of == q.Type {
-			return t.word
-		}
-	}
-	return string(q.Type)
+	return cmp.Or(typeWords[q.Type], string(q.Type))
 }
 
 func valueText(v opinion.Value) string {

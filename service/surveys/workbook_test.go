@@ -4,7 +4,9 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"maps"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -61,7 +63,7 @@ func someQuestions(t *rapid.T) (questions []opinion.Question) {
 				string(rune('a'+i)),
 			Label:   words.Draw(t, "label"),
 			Section: rapid.SampledFrom([]string{"", "=甲"}).Draw(t, "section"),
-			Type:    typeWords[rapid.IntRange(0, 7).Draw(t, "type")].of,
+			Type:    rapid.SampledFrom(slices.Sorted(maps.Keys(typeWords))).Draw(t, "type"),
 		}
 		switch q.Type {
 		case opinion.Single, opinion.Multiple, opinion.Ranking:

@@ -172,11 +172,7 @@ func FiledCase(f complaints.Filed, now time.Time) FiledBody {
 
 // Numbers converts emergency telephone numbers to their response bodies.
 func Numbers(rows []model.EmergencyNumber) []NumberBody {
-	out := make([]NumberBody, 0, len(rows))
-	for _, n := range rows {
-		out = append(out, NumberBody{n.Number, n.Label})
-	}
-	return out
+	return slicex.Map(rows, func(n model.EmergencyNumber) NumberBody { return NumberBody{n.Number, n.Label} })
 }
 
 // CaseFile is a picture or the voice note of a case (诉求件).
@@ -255,7 +251,7 @@ type OpenedCase struct {
 	RatingText string           `json:"rating_text,omitempty"`
 	Numbers    []NumberBody     `json:"emergency_numbers"`
 	MergedInto string           `json:"merged_into,omitempty"`
-	Allowed    []string         `json:"allowed" enum:"@complaint_step" doc:"the steps that the case's status allows the caller to take or, for staff, allows the office to take"`
+	Allowed    []complaint.Step `json:"allowed" enum:"@complaint_step" doc:"the steps that the case's status allows the caller to take or, for staff, allows the office to take"`
 
 	Street   string        `json:"street"`
 	Callable bool          `json:"callable" doc:"true if the reporter left a phone number and departments may call it"`
@@ -291,7 +287,7 @@ type CaseProgress struct {
 // NewOpenedCase converts the details of a case to the response body.
 func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	body := OpenedCase{
-		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: StepNames(o.Allowed),
+		CaseBody: Case(&o.Complaint, o.Estate, now), Text: o.Said, Place: o.Where, Allowed: o.Allowed,
 		Promise: o.Promise, RatingText: o.RatingSaid, Numbers: Numbers(o.Numbers),
 		MergedInto: o.MergedInto, Street: o.Street, Actions: o.Actions,
 		Callable: !o.Anonymous && o.ContactPhone != "", Question: newQuestion(o.Question),
@@ -333,13 +329,4 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 		}
 	}
 	return body
-}
-
-// StepNames returns the codes of a case's handling steps as strings.
-func StepNames(steps []complaint.Step) []string {
-	out := make([]string, 0, len(steps))
-	for _, s := range steps {
-		out = append(out, string(s))
-	}
-	return out
 }

@@ -6,6 +6,7 @@ import (
 	"context"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
@@ -63,11 +64,7 @@ func NoticeWarnings(ctx context.Context, s *notices.Service, n *model.Notice) ([
 	found = append(found, notices.CheckTime(n, s.Now())...)
 	found = append(found, ofPeriod...)
 	found = append(found, notices.CheckRepeats(n)...)
-	out := make([]NoticeWarning, 0, len(found))
-	for _, w := range found {
-		out = append(out, NoticeWarning(w))
-	}
-	return out, err
+	return slicex.Map(found, func(w notices.Warning) NoticeWarning { return NoticeWarning(w) }), err
 }
 
 // AudienceBody identifies the audience (范围) of a notice, meeting or survey.
@@ -122,15 +119,13 @@ type VersionBody struct {
 
 // Versions converts a notice's versions to their response bodies.
 func Versions(of []model.NoticeVersion) []VersionBody {
-	out := make([]VersionBody, 0, len(of))
-	for _, v := range of {
-		out = append(out, VersionBody{
+	return slicex.Map(of, func(v model.NoticeVersion) VersionBody {
+		return VersionBody{
 			Version: v.Version, Title: v.Title, Body: v.Body, HTML: v.HTML, Files: v.Files.IDs(), Reason: v.Reason,
 			Published: v.PublishedAt, BeginsOn: v.BeginsOn, EndsOn: v.EndsOn, Reference: v.Reference,
 			From: v.HappensFrom, Until: v.HappensUntil,
-		})
-	}
-	return out
+		}
+	})
 }
 
 // ObjectionBody is an objection (异议) to a notice, with its handling history.

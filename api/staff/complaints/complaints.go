@@ -7,9 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/casebody"
 	"gongdi/api/staff"
-	"gongdi/internal/fault"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
 	"gongdi/service/complaints"
 )
@@ -199,20 +197,12 @@ func (f CaseFilter) toFilter() (complaints.Filter, error) {
 		overdue := f.Overdue == "true"
 		out.Overdue = &overdue
 	}
-	for _, d := range []struct {
-		name, text string
-		into       *quantity.Date
-	}{{"from", f.From, &out.From}, {"until", f.Until, &out.Until}} {
-		if d.text == "" {
-			continue
-		}
-		parsed, err := quantity.ParseDate(d.text)
-		if err != nil || parsed < "1970-01-01" || parsed > "9998-12-31" {
-			return out, fault.ErrInvalid.At("query."+d.name, "应为日期，如 2026-09-18")
-		}
-		*d.into = parsed
+	var err error
+	if out.From, err = staff.ParseOptionalDate("query.from", f.From); err != nil {
+		return out, err
 	}
-	return out, nil
+	out.Until, err = staff.ParseOptionalDate("query.until", f.Until)
+	return out, err
 }
 
 func (h *handlers) listComplaints(ctx context.Context, in *struct {
@@ -225,11 +215,7 @@ func (h *handlers) listComplaints(ctx context.Context, in *struct {
 	}
 	f.Offset, f.Limit = in.Offset(), in.PageSize
 	rows, total, err := h.Complaints.List(ctx, api.Caller(ctx), f)
-	if err != nil {
-		return nil, err
-	}
-	now := h.Complaints.Now()
-	return api.Answer(api.ListOf(rows, total, casebody.ListedCase(now))), nil
+	return api.ConvertPage(rows, total, err, casebody.ListedCase(h.Complaints.Now()))
 }
 
 type alertBody struct {

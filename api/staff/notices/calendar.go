@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/term"
@@ -43,11 +44,9 @@ type holidayBody struct {
 }
 
 func newHolidayBodies(days []model.Holiday) []holidayBody {
-	out := make([]holidayBody, 0, len(days))
-	for _, d := range days {
-		out = append(out, holidayBody{Date: d.Day, Name: d.Name, Off: d.Off})
-	}
-	return out
+	return slicex.Map(days, func(d model.Holiday) holidayBody {
+		return holidayBody{Date: d.Day, Name: d.Name, Off: d.Off}
+	})
 }
 
 type holidaysBody struct {

@@ -89,8 +89,5 @@ type resentBody struct {
 
 func (h *handlers) resendAll(ctx context.Context, _ *struct{}) (*api.Body[resentBody], error) {
 	n, err := h.Messages.ResendAll(ctx, api.Caller(ctx))
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(resentBody{n}), nil
+	return api.Answer(resentBody{n}), err
 }

@@ -10,6 +10,7 @@ import (
 	"gongdi/api/body/noticebody"
 	"gongdi/api/staff"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/notices"
 )
@@ -177,10 +178,7 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 	if err != nil {
 		return err
 	}
-	to.Postings = []postingBody{}
-	for _, p := range postings {
-		to.Postings = append(to.Postings, newPostingBody(p))
-	}
+	to.Postings = slicex.Map(postings, newPostingBody)
 	r, err := h.Notices.RevisionOf(ctx, n.ID)
 	if r != nil {
 		to.Proposed = &proposedBody{Title: r.Title, Body: r.Body, Reason: r.Reason, Files: r.Files.IDs(),

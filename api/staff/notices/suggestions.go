@@ -25,10 +25,7 @@ func (h *handlers) registerSuggestions(a *api.API) {
 func (h *handlers) listSuggestions(ctx context.Context,
 	in *NoticePath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
 	rows, err := h.Notices.SuggestionsOn(ctx, in.ID, "")
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.AllOf(rows, noticebody.Suggestion(api.Caller(ctx)))), nil
+	return api.ConvertAll(rows, err, noticebody.Suggestion(api.Caller(ctx)))
 }
 
 func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, in *struct {

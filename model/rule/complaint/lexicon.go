@@ -125,15 +125,11 @@ func (l *lexicon) addTerms(words []string) error {
 	}
 	for _, written := range words[2:] {
 		parts := strings.Split(written, "-")
-		t.needs = l.numberLists(strings.Split(parts[0], "+"))
-		t.without = l.numberLists(parts[1:])
+		t.needs = slicex.Map(strings.Split(parts[0], "+"), l.numberList)
+		t.without = slicex.Map(parts[1:], l.numberList)
 		l.terms = append(l.terms, t)
 	}
 	return nil
-}
-
-func (l *lexicon) numberLists(written []string) []int {
-	return slicex.Map(written, func(list string) int { return l.numberList(list) })
 }
 
 func (l *lexicon) numberList(written string) int {

@@ -2,10 +2,12 @@ package opinion
 
 import (
 	"fmt"
+	"maps"
 	"slices"
-	"sort"
 	"strings"
 	"unicode/utf8"
+
+	"gongdi/internal/slicex"
 )
 
 // Answers maps question codes to the answers of one household or person.
@@ -27,7 +29,7 @@ func CheckAnswers(questions []Question, answers Answers, ticked []string) (Answe
 		if j := slices.IndexFunc(questions, func(q Question) bool { return q.Code == code }); j < 0 ||
 			!questions[j].Sensitive {
 			findings = append(findings, InvalidField{Location: fmt.Sprintf("body.sensitive_consents[%d]", i),
-				Message: "这道题不需要单独同意", Allowed: listCodes(questions, func(q Question) bool { return q.Sensitive })})
+				Message: "这道题不需要单独同意", Allowed: listSensitiveCodes(questions)})
 		}
 	}
 	answers = foldUnknown(questions, answers)
@@ -78,9 +80,12 @@ func CheckDraftAnswers(questions []Question, answers Answers, ticked []string) (
 }
 
 func refuseUnasked(questions []Question, answers Answers) (findings []InvalidField) {
-	for _, code := range answersNotAsked(questions, answers) {
-		findings = append(findings, InvalidField{Location: "body.answers." + truncateCode(code), Message: "没有这道题",
-			Allowed: listCodes(questions, func(Question) bool { return true })})
+	asked := slicex.Map(questions, func(q Question) string { return q.Code })
+	for _, code := range slices.Sorted(maps.Keys(answers)) {
+		if !slices.Contains(asked, code) {
+			findings = append(findings, InvalidField{Location: "body.answers." + truncateCode(code), Message: "没有这道题",
+				Allowed: asked})
+		}
 	}
 	return findings
 }
@@ -89,20 +94,14 @@ func refuseUnasked(questions []Question, answers Answers) (findings []InvalidFie
 func refuseValue(q *Question, v Value) InvalidField {
 	finding := InvalidField{Location: "body.answers." + q.Code, Message: whyRefused(q, v)}
 	if slices.Contains([]Type{Single, Satisfaction, Multiple, Ranking}, q.Type) {
-		for _, option := range q.Choices() {
-			finding.Allowed = append(finding.Allowed, option.Code)
-		}
+		finding.Allowed = slicex.Map(q.Choices(), func(o Option) string { return o.Code })
 	}
 	return finding
 }
 
-func listCodes(questions []Question, keep func(Question) bool) (codes []string) {
-	for _, q := range questions {
-		if keep(q) {
-			codes = append(codes, q.Code)
-		}
-	}
-	return codes
+func listSensitiveCodes(questions []Question) []string {
+	sensitive := slicex.Filter(questions, func(q Question) bool { return q.Sensitive })
+	return slicex.Map(sensitive, func(q Question) string { return q.Code })
 }
 
 func truncateCode(code string) string {
@@ -110,16 +109,6 @@ func truncateCode(code string) string {
 		return string(r[:longestCode]) + "…"
 	}
 	return code
-}
-
-func answersNotAsked(questions []Question, answers Answers) (codes []string) {
-	for code := range answers {
-		if !slices.ContainsFunc(questions, func(q Question) bool { return q.Code == code }) {
-			codes = append(codes, code)
-		}
-	}
-	sort.Strings(codes)
-	return codes
 }
 
 // Shown returns, for each question, whether it is displayed given these answers.
