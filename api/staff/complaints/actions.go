@@ -72,7 +72,7 @@ func (h *handlers) transferCase(ctx context.Context, in *struct {
 type undoRequest struct {
 	CasePath
 	Body struct {
-		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason for undoing the merge or withdrawing the answer, which is shown to the resident"`
+		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason for undoing the merge, withdrawing the answer or clearing the danger, which is shown to the resident"`
 	}
 }
 

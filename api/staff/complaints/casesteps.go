@@ -86,12 +86,7 @@ func (h *handlers) markDanger(ctx context.Context, in *struct {
 	return h.answerWithCase(ctx)(h.Complaints.MarkDanger(ctx, api.Caller(ctx), in.ID, b.Danger, b.Text))
 }
 
-func (h *handlers) clearDanger(ctx context.Context, in *struct {
-	CasePath
-	Body struct {
-		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason, which the resident reads"`
-	}
-}) (*api.Body[openedCase], error) {
+func (h *handlers) clearDanger(ctx context.Context, in *undoRequest) (*api.Body[openedCase], error) {
 	return h.answerWithCase(ctx)(h.Complaints.ClearDanger(ctx, api.Caller(ctx), in.ID, in.Body.Text))
 }
 

@@ -34,11 +34,6 @@ func (h *handlers) onMeeting(r api.Route) api.RouteOn[*model.Meeting] {
 	return api.On(r, api.ByID(h.Notices.MeetingOf))
 }
 
-// MeetingPath is the path parameter that identifies a meeting.
-type MeetingPath struct {
-	ID string `path:"id"`
-}
-
 type officeMeeting struct {
 	noticebody.MeetingBody
 	Code   string   `json:"code" doc:"the code that attendees scan or type at the meeting to sign in"`
@@ -80,7 +75,7 @@ func (h *handlers) listMeetings(ctx context.Context,
 }
 
 func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting,
-	_ *MeetingPath) (*api.Body[officeMeeting], error) {
+	_ *IDPath) (*api.Body[officeMeeting], error) {
 	return h.officeMeeting(ctx, meeting)
 }
 
@@ -93,14 +88,14 @@ func (h *handlers) cancelMeeting(ctx context.Context, in *staff.ReasonBody) (*ap
 }
 
 func (h *handlers) listAttendance(ctx context.Context, in *struct {
-	MeetingPath
+	IDPath
 	api.Page
 }) (*api.Body[api.List[notices.AttendeeView]], error) {
 	return api.AnswerPage(h.Notices.AttendanceOf(ctx, in.ID, notices.Listing{Offset: in.Offset(), Limit: in.PageSize}))
 }
 
 func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, in *struct {
-	MeetingPath
+	IDPath
 	Body struct {
 		Attendees []notices.Signature `json:"attendees" minItems:"1" maxItems:"200"`
 		Files     []string            `json:"file_ids,omitempty" maxItems:"9" doc:"the file ids of scans of the paper sign-in sheets"`
@@ -110,14 +105,14 @@ func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, i
 }
 
 func (h *handlers) meetingFile(ctx context.Context, in *struct {
-	MeetingPath
+	IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	return api.ShowFile(h.Files.Content(ctx, notices.AttendancePapers(in.ID), in.FileID))
 }
 
 func (h *handlers) writeMinutes(ctx context.Context, in *struct {
-	MeetingPath
+	IDPath
 	Body notices.Minutes
 }) (*api.Body[noticebody.NoticeBody], error) {
 	return h.answerWithNotice(ctx)(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID, in.Body))

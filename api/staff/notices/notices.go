@@ -68,13 +68,8 @@ func (h *handlers) writeNotice(ctx context.Context,
 	return h.answerWithNotice(ctx)(h.Notices.Write(ctx, api.Caller(ctx), draft))
 }
 
-// NoticePath is the path parameter that identifies a notice.
-type NoticePath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
-	NoticePath
+	IDPath
 	Body noticeDraft
 }) (*api.Body[noticebody.NoticeBody], error) {
 	draft, err := in.Body.toDraft()
@@ -84,7 +79,7 @@ func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
 	return h.answerWithNotice(ctx)(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
 }
 
-func (h *handlers) discardNotice(ctx context.Context, in *NoticePath) (*api.Nothing, error) {
+func (h *handlers) discardNotice(ctx context.Context, in *IDPath) (*api.Nothing, error) {
 	return nil, h.Notices.Discard(ctx, api.Caller(ctx), in.ID)
 }
 
@@ -135,7 +130,7 @@ type proposedBody struct {
 	Until *time.Time `json:"until,omitempty"`
 }
 
-func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *NoticePath) (*api.Body[officeNotice], error) {
+func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *IDPath) (*api.Body[officeNotice], error) {
 	reach, err := h.Notices.ReachOf(ctx, api.Caller(ctx), n)
 	if err != nil {
 		return nil, err
@@ -188,7 +183,7 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 }
 
 func (h *handlers) noticeFile(ctx context.Context, notice *model.Notice, in *struct {
-	NoticePath
+	IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

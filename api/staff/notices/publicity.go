@@ -53,7 +53,7 @@ func newPostingBody(p notices.PostingView) postingBody {
 }
 
 func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *struct {
-	NoticePath
+	IDPath
 	Body struct {
 		Place    string   `json:"place" minLength:"1" maxLength:"100"`
 		PostedOn string   `json:"posted_on" format:"date"`
@@ -72,7 +72,7 @@ func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *str
 	return api.Answer(newPostingBody(p)), nil
 }
 
-func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *NoticePath) (*api.File, error) {
+func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "publicity-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Notices.Statement(ctx, api.Caller(ctx), notice, w)
 	})

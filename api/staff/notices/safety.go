@@ -55,16 +55,11 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 	})
 }
 
-// CheckPath is the path parameter that identifies a content moderation check (内容审核).
-type CheckPath struct {
-	ID string `path:"id"`
-}
-
-func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *CheckPath) (*api.File, error) {
+func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *IDPath) (*api.File, error) {
 	return api.ShowFile(h.Safety.PictureOf(ctx, check))
 }
 
-func (h *handlers) passContent(ctx context.Context, in *CheckPath) (*api.Nothing, error) {
+func (h *handlers) passContent(ctx context.Context, in *IDPath) (*api.Nothing, error) {
 	return nil, h.Safety.Pass(ctx, api.Caller(ctx), in.ID)
 }
 

@@ -23,13 +23,13 @@ func (h *handlers) registerSuggestions(a *api.API) {
 }
 
 func (h *handlers) listSuggestions(ctx context.Context,
-	in *NoticePath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
+	in *IDPath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
 	rows, err := h.Notices.SuggestionsOn(ctx, in.ID, "")
 	return api.ConvertAll(rows, err, noticebody.Suggestion(api.Caller(ctx)))
 }
 
 func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, in *struct {
-	NoticePath
+	IDPath
 	SuggestionID string `path:"suggestion_id"`
 	Body         struct {
 		Status model.SuggestionStatus `json:"status" enum:"adopted,not_adopted"`
@@ -41,5 +41,5 @@ func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, i
 	if err != nil {
 		return nil, err
 	}
-	return h.listSuggestions(ctx, &in.NoticePath)
+	return h.listSuggestions(ctx, &in.IDPath)
 }

@@ -45,9 +45,8 @@ type decidedRemark struct {
 }
 
 func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
-	PropertyID string `path:"property_id"`
-	Body       surveys.RemarkDecision
+	ResponsePath
+	Body surveys.RemarkDecision
 }) (*api.Body[decidedRemark], error) {
 	caller := api.Caller(ctx)
 	if _, err := h.Surveys.FindHome(ctx, caller, survey, in.PropertyID); err != nil {

@@ -187,9 +187,8 @@ func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *st
 }
 
 func (h *handlers) enterResponse(ctx context.Context, door surveyDoor, in *struct {
-	SurveyPath
-	PropertyID string `path:"property_id"`
-	Body       surveys.Reply
+	ResponsePath
+	Body surveys.Reply
 }) (*api.Body[surveybody.ResponseReceipt], error) {
 	receipt, err := h.Surveys.EnterPaper(ctx, api.Caller(ctx), door.survey, door.home, in.Body)
 	if err != nil {
@@ -233,9 +232,8 @@ func (h *handlers) responseScan(ctx context.Context, door surveyDoor, in *struct
 }
 
 func (h *handlers) surveyResults(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
-	By      string `query:"by" enum:"@survey_slice" maxLength:"16"`
-	Compare string `query:"compare" maxLength:"26" doc:"the id of an earlier survey to compare with; the previous round if omitted"`
+	ComparedPath
+	By string `query:"by" enum:"@survey_slice" maxLength:"16"`
 }) (*api.Body[surveybody.ResultsBody], error) {
 	by := surveys.Slicing(in.By)
 	r, err := h.Surveys.Results(ctx, survey, by)
