@@ -156,3 +156,23 @@ FROM meetings LIMIT 1)`).Scan(&elsewhere).Error)
 		s.Get(h.Staff(model.RoleCommunity, elsewhere), path).Code(404, "not_found")
 	})
 }
+
+func TestACancelledMeetingsDraftNoticeLeavesNoFiles(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		s := open(t, h)
+		meeting := s.Post(s.clerk, staffAPI+"meetings", fields{
+			"kind": "council", "title": "停车议事会", "place": "小区广场",
+			"audience": fields{"type": "estate", "id": s.estates["临江花园"]},
+			"from":     h.Now().Add(time.Hour), "until": h.Now().Add(2 * time.Hour),
+		}).Want(201)
+		s.Put(s.clerk, office+"/"+meeting.Text("notice_id"), s.noticeFor("临江花园", fields{
+			"kind": "meeting", "publicity_days": 0, "file_ids": []string{s.paperPicture(t)},
+		})).Want(200)
+		s.Post(s.clerk, staffAPI+"meetings/"+meeting.Text("id")+"/cancel", fields{"reason": "写错了"}).Want(200)
+		apitest.Check(t, h.Files.RemoveUnused(t.Context()))
+		if left := stored(t, h); len(left) != 0 {
+			t.Errorf("the files of the deleted notice are left: %v", left)
+		}
+	})
+}
