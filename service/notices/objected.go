@@ -91,7 +91,7 @@ type OpenObjection struct {
 	Status         model.ObjectionStatus `json:"status" enum:"submitted,accepted,negotiating,mediating"`
 	DueOn          quantity.Date         `json:"due_on" format:"date" doc:"the last working day for answering the objection"`
 	DueProvisional bool                  `json:"due_provisional,omitempty"`
-	Overdue        bool                  `json:"overdue" gorm:"-"`
+	Overdue        bool                  `json:"overdue" gorm:"-" doc:"true if due_on has passed and status is still submitted or accepted"`
 	At             time.Time             `json:"at"`
 }
 
@@ -107,9 +107,8 @@ func (s *Service) OpenObjections(ctx context.Context, caller model.Caller, offse
 		Order: "o.due_on, o.at, o.id",
 		Args:  []any{access.Area(caller.AreaCode)},
 	}, offset, limit)
-	today := quantity.DateOf(s.Now())
-	for i := range rows {
-		rows[i].Overdue = rows[i].DueOn < today
+	for i, o := range rows {
+		rows[i].Overdue = s.isUnansweredLate(o.Status, o.DueOn)
 	}
 	return rows, total, err
 }

@@ -46,7 +46,7 @@ func (s *Service) ListOwnObjections(ctx context.Context, residentID string) (own
 }
 
 // isUnansweredLate reports whether the deadline for answering an objection (异议) has passed while its status is still
-// submitted (已提交) or accepted (已受理).
+// submitted (已提交) or accepted (已受理). The task list of package reporting counts by the same rule in SQL.
 func (s *Service) isUnansweredLate(status model.ObjectionStatus, dueOn quantity.Date) bool {
 	isUnanswered := status == model.ObjectionSubmitted || status == model.ObjectionAccepted
 	return isUnanswered && dueOn < quantity.DateOf(s.Now())

@@ -77,7 +77,7 @@ ORDER BY e.name, e.id, b.sort_key`
 
 	objectionsOpen = `SELECT n.id AS notice_id, n.title, COALESCE(e.id, '') AS estate_id,
 COALESCE(e.name, n.audience_label) AS estate, COALESCE(b.label, '') AS building, COUNT(*) AS count,
-SUM(CASE WHEN x.due_on < @today THEN 1 ELSE 0 END) AS overdue
+SUM(CASE WHEN x.due_on < @today AND x.status IN ('submitted', 'accepted') THEN 1 ELSE 0 END) AS overdue
 FROM objections x JOIN notices n ON n.id = x.notice_id LEFT JOIN properties p ON p.id = x.property_id
 LEFT JOIN buildings b ON b.id = p.building_id
 LEFT JOIN estates e ON e.id = p.estate_id
