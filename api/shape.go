@@ -137,6 +137,14 @@ type Body[T any] struct{ Body T }
 // Answer wraps a value for a handler to return.
 func Answer[T any](value T) *Body[T] { return &Body[T]{Body: value} }
 
+// Convert answers with a service's result as the function shape converts it. It converts nothing if err is not nil.
+func Convert[Result, T any](result Result, err error, shape func(Result) T) (*Body[T], error) {
+	if err != nil {
+		return nil, err
+	}
+	return Answer(shape(result)), nil
+}
+
 // Nothing is the output type of an endpoint that has no response body.
 type Nothing struct{}
 

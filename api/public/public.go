@@ -159,10 +159,7 @@ func (h *handlers) showPrivacyNotice(ctx context.Context, in *struct {
 	Property string `query:"property_id" maxLength:"64" doc:"the id of a home whose street's privacy notice is returned; an alternative to area"`
 }) (*api.Body[privacyBody], error) {
 	version, text, err := h.Identity.ShowPrivacy(ctx, in.Area, in.Property)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(privacyBody{Version: version, Text: text, Agreement: identity.Agreement}), nil
+	return api.Answer(privacyBody{Version: version, Text: text, Agreement: identity.Agreement}), err
 }
 
 type surveyPage struct {

@@ -37,12 +37,10 @@ func (h *handlers) registerLifts(a *api.API) {
 		h.readAgreement)
 	api.HandleOn(a, h.onAgreement(getRoute("/lift-plans/{id}/agreement", tag, "the agreement on this version, as text")),
 		h.transcribeAgreement)
-	sign := api.On(putRoute("/lift-plans/{id}/agreement/{property_id}", tag,
-		"sign the cost agreement on this version"), h.tieToPlanHome)
-	api.HandleOn(a, sign, h.signLift(model.LiftAgreement))
-	consent := api.On(putRoute("/lift-plans/{id}/consent/{property_id}", tag,
-		"consent to the lift occupying part of one's property"), h.tieToPlanHome)
-	api.HandleOn(a, consent, h.signLift(model.LiftConsent))
+	api.HandleOn(a, api.On(putRoute("/lift-plans/{id}/agreement/{property_id}", tag,
+		"sign the cost agreement on this version"), h.tieToPlanHome), h.signLift(model.LiftAgreement))
+	api.HandleOn(a, api.On(putRoute("/lift-plans/{id}/consent/{property_id}", tag,
+		"consent to the lift occupying part of one's property"), h.tieToPlanHome), h.signLift(model.LiftConsent))
 }
 
 func (h *handlers) inUnit(r api.Route) api.RouteOn[[]registry.BoundHome] {

@@ -34,10 +34,7 @@ func (h *handlers) askCorrection(ctx context.Context, in *struct {
 	}
 }) (*api.Body[askedBody], error) {
 	id, err := h.Privacy.RequestCorrection(ctx, api.Caller(ctx), in.Body.PropertyID, in.Body.Words, in.Body.Files)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(askedBody{ID: id}), nil
+	return api.Answer(askedBody{ID: id}), err
 }
 
 func (h *handlers) leaveForGood(ctx context.Context, _ *struct{}) (*api.Nothing, error) {

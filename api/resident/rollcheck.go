@@ -75,8 +75,5 @@ func (h *handlers) reportRoll(ctx context.Context, in *struct {
 	}
 }) (*api.Body[reportBody], error) {
 	r, err := h.Voting.Roll.Report(ctx, api.Caller(ctx), in.ID, in.Body.PropertyID, in.Body.Words, in.Body.Files)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(reportOf(r)), nil
+	return api.Convert(r, err, reportOf)
 }

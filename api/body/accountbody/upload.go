@@ -23,8 +23,5 @@ func (u Uploads) Store(ctx context.Context, in *api.Upload) (*api.Body[api.Uploa
 		return nil, err
 	}
 	f, err := u.Files.Upload(ctx, api.Caller(ctx), content)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(api.UploadedOf(f)), nil
+	return api.Convert(f, err, api.UploadedOf)
 }

@@ -16,9 +16,8 @@ func (h *handlers) registerCounty(a *api.API) {
 	const tag = "辖区"
 	api.Handle(a, staff.CreateRoute("/areas", tag, "add a street or a community",
 		model.ManageAreas), h.addArea)
-	rename := staff.NewRoute(http.MethodPatch, "/areas/{code}", tag, "rename an area, or set its telephone and address",
-		model.ManageAreas)
-	api.Handle(a, h.onArea(rename), h.renameArea)
+	api.Handle(a, h.onArea(staff.NewRoute(http.MethodPatch, "/areas/{code}", tag,
+		"rename an area, or set its telephone and address", model.ManageAreas)), h.renameArea)
 	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
 	api.Handle(a, staff.PutRoute("/county", tag, "set the county's profile", model.ManageCounty),
 		h.setProfile)

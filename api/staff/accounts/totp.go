@@ -38,10 +38,7 @@ func (h *handlers) confirmTOTP(ctx context.Context, in *struct {
 	}
 }) (*api.Body[recoveryBody], error) {
 	codes, err := h.Identity.ConfirmTOTP(ctx, api.Caller(ctx), in.Body.Code)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(recoveryBody{Codes: codes}), nil
+	return api.Answer(recoveryBody{Codes: codes}), err
 }
 
 func (h *handlers) dropTOTP(ctx context.Context, in *struct {

@@ -127,10 +127,7 @@ func (h *handlers) showBankList(ctx context.Context, bankList *model.BankList, i
 	api.Page
 }) (*api.Body[bankListBody], error) {
 	list, err := h.Bank.BankList(ctx, api.Caller(ctx), bankList, in.Offset(), in.PageSize)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(bankListOf(list)), nil
+	return api.Convert(list, err, bankListOf)
 }
 
 func bankListOf(l *bank.List) bankListBody {

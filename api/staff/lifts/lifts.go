@@ -100,10 +100,7 @@ func (h *handlers) createLift(ctx context.Context,
 }
 
 func liftPlan(p *lifts.Plan, err error) (*api.Body[liftbody.LiftPlanBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(liftbody.LiftPlan(p)), nil
+	return api.Convert(p, err, liftbody.LiftPlan)
 }
 
 type liftListBody struct {

@@ -66,10 +66,7 @@ func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *str
 	}
 	p := notices.PostingView{Posting: model.Posting{Place: in.Body.Place, PostedOn: on}, Pictures: in.Body.Files}
 	p, err = h.Notices.RecordPosting(ctx, api.Caller(ctx), notice, p)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newPostingBody(p)), nil
+	return api.Convert(p, err, newPostingBody)
 }
 
 func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *IDPath) (*api.File, error) {

@@ -93,10 +93,7 @@ func (h *handlers) followUpTries(ctx context.Context, in *struct {
 }
 
 func answerWithBinding(b binding.View, err error) (*api.Body[TieBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newBindingBody(b)), nil
+	return api.Convert(b, err, newBindingBody)
 }
 
 func newBindingBody(b binding.View) TieBody {

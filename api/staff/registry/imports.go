@@ -132,10 +132,7 @@ func (h *handlers) importRoster(ctx context.Context, in *struct {
 func (h *handlers) previewOutline(ctx context.Context,
 	in *struct{ Body roster.Outline }) (*api.Body[reportBody], error) {
 	report, err := h.Imports.PreviewOutline(ctx, api.Caller(ctx), in.Body)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(reportOf(report)), nil
+	return api.Convert(report, err, reportOf)
 }
 
 // newImportedBody converts the report of an applied import of an owners' list to its response body. It adds the running
@@ -186,10 +183,7 @@ func (h *handlers) applyRoster(ctx context.Context, in *struct {
 
 func (h *handlers) revertRoster(ctx context.Context, in *staff.ReasonBody) (*api.Body[reportBody], error) {
 	i, err := h.Imports.RevertImport(ctx, api.Caller(ctx), in.ID, in.Body.Reason)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(importOf(i)), nil
+	return api.Convert(i, err, importOf)
 }
 
 func (h *handlers) markRoster(ctx context.Context, in *struct{ ListUpload }) (*api.File, error) {

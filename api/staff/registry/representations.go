@@ -98,10 +98,7 @@ func (h *handlers) barAgent(ctx context.Context, in *struct {
 	}
 }) (*api.Body[barredBody], error) {
 	b, err := h.Voting.Authority.BarAgent(ctx, api.Caller(ctx), in.Body.Name, in.Body.Phone, in.Body.Why)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newBarredBody(b)), nil
+	return api.Convert(b, err, newBarredBody)
 }
 
 func (h *handlers) listBarred(ctx context.Context, _ *struct{}) (*api.Body[api.List[barredBody]], error) {

@@ -30,8 +30,5 @@ func (h *handlers) searchEverything(ctx context.Context, in *struct {
 	hits, more, err := h.Reporting.Search(ctx, api.Caller(ctx), reporting.Query{
 		Words: in.Q, Kind: in.Kind, EstateID: in.EstateID, Offset: in.Offset(), Limit: in.PageSize,
 	})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(hitsBody{Items: hits, Total: len(hits), More: more}), nil
+	return api.Answer(hitsBody{Items: hits, Total: len(hits), More: more}), err
 }

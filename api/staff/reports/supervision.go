@@ -28,9 +28,8 @@ func (h *handlers) registerSupervision(a *api.API) {
 	api.HandleOn(a, onVisit(staff.PostRoute("/supervision-visits/{id}/done", tag,
 		"record that a visit's findings are rectified", model.FollowDecisions)), h.mendFault)
 
-	meet := staff.CreateRoute("/joint-meetings", tag, "record a joint meeting with its decisions",
-		model.ConductAssessments)
-	api.Handle(a, meet, h.noteJointMeeting)
+	api.Handle(a, staff.CreateRoute("/joint-meetings", tag, "record a joint meeting with its decisions",
+		model.ConductAssessments), h.noteJointMeeting)
 	api.Handle(a, staff.GetRoute("/joint-meetings", tag, "joint meetings, the latest first", model.ConductAssessments),
 		h.listJointMeetings)
 	onMeeting := func(r api.Route) api.RouteOn[*assessment.Meeting] {
@@ -191,10 +190,7 @@ func (h *handlers) noteJointMeeting(ctx context.Context, in *struct {
 		m.Decisions = append(m.Decisions, d)
 	}
 	id, err := h.Assessment.RecordMeeting(ctx, api.Caller(ctx), m)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(startedMeeting{id}), nil
+	return api.Answer(startedMeeting{id}), err
 }
 
 type jointMeetingBody struct {

@@ -113,10 +113,7 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Pa
 			return nil, err
 		}
 		kit, err := codes.BuildGroupText(ctx, w)
-		if err != nil {
-			return nil, err
-		}
-		return api.Answer(kitBody(kit)), nil
+		return api.Answer(kitBody(kit)), err
 	}
 }
 

@@ -34,10 +34,7 @@ func (h *handlers) addPaper(ctx context.Context, survey *model.Survey, in *struc
 }) (*api.Body[addedSurveyPaper], error) {
 	form := surveys.FilledForm{Answers: in.Body.Answers, Ticked: in.Body.Ticked}
 	id, err := h.Surveys.AddPaper(ctx, api.Caller(ctx), survey, form)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(addedSurveyPaper{ID: id}), nil
+	return api.Answer(addedSurveyPaper{ID: id}), err
 }
 
 type listedSurveyPaper struct {

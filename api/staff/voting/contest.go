@@ -18,9 +18,8 @@ func (h *handlers) registerContests(a *api.API) {
 	const tag = "表决管理"
 	api.HandleOn(a, h.onQuestion(staff.PostRoute("/motions/{id}/withdrawals", tag,
 		"record that a candidate or option has withdrawn; until the seal", model.ConductMotions)), h.withdrawOption)
-	lot := h.onQuestion(staff.CreateRoute("/motions/{id}/lot", tag, "record the lot that ended a tie",
-		model.ConductMotions))
-	api.HandleOn(a, lot, h.recordLot)
+	api.HandleOn(a, h.onQuestion(staff.CreateRoute("/motions/{id}/lot", tag, "record the lot that ended a tie",
+		model.ConductMotions)), h.recordLot)
 	runOff := h.onQuestion(staff.CreateRoute("/motions/{id}/run-off", tag,
 		"draft the run-off or re-vote of a sealed motion; returns the existing draft if there is one", model.DraftMotions))
 	api.HandleOn(a, runOff, h.draftRunOff)

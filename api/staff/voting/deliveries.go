@@ -57,10 +57,7 @@ func newDeliveredBody(d *doors.Delivery) deliveredBody {
 }
 
 func answerDelivery(d *doors.Delivery, err error) (*api.Body[deliveredBody], error) {
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newDeliveredBody(d)), nil
+	return api.Convert(d, err, newDeliveredBody)
 }
 
 func (h *handlers) recordDelivery(ctx context.Context, m *model.Motion, in *struct {

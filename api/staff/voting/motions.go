@@ -176,9 +176,8 @@ func (h *handlers) registerMotions(a *api.API) {
 		model.DraftMotions)), h.rewriteMotion)
 	discard := h.onMotion(staff.DeleteRoute("/motions/{id}", tag, "delete a draft", model.DraftMotions))
 	api.Handle(a, discard, h.discardMotion)
-	copied := h.onMotion(staff.CreateRoute("/motions/{id}/copy", tag, "copy a motion into a new draft",
-		model.DraftMotions))
-	api.Handle(a, copied, h.copyMotion)
+	api.Handle(a, h.onMotion(staff.CreateRoute("/motions/{id}/copy", tag, "copy a motion into a new draft",
+		model.DraftMotions)), h.copyMotion)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag,
 		"the checks before publishing: what blocks it, and warnings",
 		model.DraftMotions)),

@@ -63,10 +63,7 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 	}
 }) (*api.Body[VoterState], error) {
 	row, err := h.Voting.Ballots.RetractPaper(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Body.Reason)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(newVoterState(row)), nil
+	return api.Convert(row, err, newVoterState)
 }
 
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
