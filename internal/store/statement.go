@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 )
 
 // Value returns the result of a query for one value, such as a count. It returns the zero value if there is no row.
@@ -46,26 +47,48 @@ func First[T any](db *gorm.DB, of, query string, args ...any) (*T, error) {
 	return &rows[0], nil
 }
 
-// Exec runs a statement. The second argument says in error messages what it does.
+// Exec runs a statement. The argument action says in error messages what it does, here and in the functions below.
 func Exec(tx *gorm.DB, action, statement string, args ...any) error {
-	if err := tx.Exec(statement, args...).Error; err != nil {
-		return fmt.Errorf("%s: %w", action, err)
-	}
-	return nil
+	return wrap(action, tx.Exec(statement, args...).Error)
 }
 
 // ExecInTx is Exec in a transaction of its own.
 func ExecInTx(ctx context.Context, db *DB, action, statement string, args ...any) error {
-	if err := Tx(ctx, db, func(tx *gorm.DB) error { return tx.Exec(statement, args...).Error }); err != nil {
-		return fmt.Errorf("%s: %w", action, err)
-	}
-	return nil
+	return wrap(action, Tx(ctx, db, func(tx *gorm.DB) error { return tx.Exec(statement, args...).Error }))
 }
 
-// Create inserts an entity, or a slice of them. The second argument says in error messages what it does.
-func Create(tx *gorm.DB, action string, entity any) error {
-	if err := tx.Create(entity).Error; err != nil {
-		return fmt.Errorf("%s: %w", action, err)
+// ExecOrFail is Exec for a conditional UPDATE or DELETE. It returns refusal if no row met the condition.
+func ExecOrFail(tx *gorm.DB, refusal error, action, statement string, args ...any) error {
+	done := tx.Exec(statement, args...)
+	if done.Error == nil && done.RowsAffected == 0 {
+		return refusal
 	}
-	return nil
+	return wrap(action, done.Error)
+}
+
+// Create inserts an entity, or a slice of them.
+func Create(tx *gorm.DB, action string, entity any) error {
+	return wrap(action, tx.Create(entity).Error)
+}
+
+// CreateIfMissing is Create, but skips an entity whose key is stored already.
+func CreateIfMissing(tx *gorm.DB, action string, entity any) error {
+	return Create(tx.Clauses(clause.OnConflict{DoNothing: true}), action, entity)
+}
+
+// Upsert is Create, but overwrites the row of an entity whose key is stored already.
+func Upsert(tx *gorm.DB, action string, entity any) error {
+	return Create(tx.Clauses(clause.OnConflict{UpdateAll: true}), action, entity)
+}
+
+// Update writes all columns of an entity, zero values too, to the row with the given id.
+func Update(tx *gorm.DB, action, id string, entity any) error {
+	return wrap(action, tx.Select("*").Where("id = ?", id).UpdateColumns(entity).Error)
+}
+
+func wrap(action string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", action, err)
 }

@@ -98,12 +98,9 @@ func (s *Service) StrikeItem(ctx context.Context, caller model.Caller, item *mod
 	const strike = `UPDATE assessment_items SET struck_at = ?, struck_by = ?, struck_reason = ?
 WHERE id = ? AND struck_at IS NULL`
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(strike, s.Now(), caller.ID, reason, item.ID)
-		if done.Error != nil {
-			return fmt.Errorf("strike item %s: %w", item.ID, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrStruck
+		err := store.ExecOrFail(tx, ErrStruck, "strike item "+item.ID, strike, s.Now(), caller.ID, reason, item.ID)
+		if err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,
 			model.Object{Type: "assessment_item", ID: item.ID, AreaCode: item.AreaCode}, "strike_item", reason)

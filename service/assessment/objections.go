@@ -123,12 +123,10 @@ WHERE id = ? AND answered_at IS NULL`
 		return fmt.Errorf("answer objection %s: %w", o.ID, err)
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(answer, s.Vault.Encrypt(objectionAnswer, words), upheld, caller.ID, s.Now(), o.ID)
-		if done.Error != nil {
-			return fmt.Errorf("answer objection %s: %w", o.ID, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrAnswered
+		err := store.ExecOrFail(tx, ErrAnswered, "answer objection "+o.ID, answer, s.Vault.Encrypt(objectionAnswer, words),
+			upheld, caller.ID, s.Now(), o.ID)
+		if err != nil {
+			return err
 		}
 		notification := messages.Notification{Kind: "assessment_answer", AboutType: "assessment", AboutID: o.Period,
 			Text: p.Words() +

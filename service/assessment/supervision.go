@@ -209,12 +209,9 @@ func (s *Service) RecordRectification(ctx context.Context, caller model.Caller, 
 
 func (s *Service) markDone(ctx context.Context, caller model.Caller, what, id, area, update, sealed string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(update, s.today(), sealed, caller.ID, id)
-		if done.Error != nil {
-			return fmt.Errorf("note that %s %s is done: %w", what, id, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrDone
+		err := store.ExecOrFail(tx, ErrDone, "note that "+what+" "+id+" is done", update, s.today(), sealed, caller.ID, id)
+		if err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.FollowDecisions, model.Object{Type: what, ID: id, AreaCode: area},
 			"done", "")

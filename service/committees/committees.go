@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -74,10 +73,7 @@ func (s *Service) change(ctx context.Context, caller model.Caller, e *model.Esta
 
 // saveRow inserts an entity, or replaces the one with its id.
 func saveRow(tx *gorm.DB, row any) error {
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(row).Error; err != nil {
-		return fmt.Errorf("store a %T: %w", row, err)
-	}
-	return nil
+	return store.Upsert(tx, fmt.Sprintf("store a %T", row), row)
 }
 
 // checkDay returns a validation error if day is in the future or before the date earliest. The argument at is the path

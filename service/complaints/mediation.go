@@ -148,12 +148,10 @@ func (s *Service) FollowUp(ctx context.Context, caller model.Caller, c *model.Co
 		return ErrNoAgreement
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(update, kept, s.Vault.Encrypt(mediationFollowUp, words), s.Now(), m.ID)
-		if done.Error != nil {
-			return fmt.Errorf("follow a mediation up: %w", done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrFollowedUp
+		err := store.ExecOrFail(tx, ErrFollowedUp, "follow a mediation up", update, kept,
+			s.Vault.Encrypt(mediationFollowUp, words), s.Now(), m.ID)
+		if err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.MediateCases, c, "follow_up", "")
 	})

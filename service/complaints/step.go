@@ -440,8 +440,8 @@ func (d *runningStep) saveStep() error {
 }
 
 func (s *Service) updateCase(tx *gorm.DB, c *model.Complaint) error {
-	if err := tx.Select("*").Where("id = ?", c.ID).UpdateColumns(c).Error; err != nil {
-		return fmt.Errorf("save case %s: %w", c.ID, err)
+	if err := store.Update(tx, "save case "+c.ID, c.ID, c); err != nil {
+		return err
 	}
 	if err := recordMergedChange(tx, c); err != nil {
 		return err

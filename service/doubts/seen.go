@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -168,8 +167,5 @@ func (s *Service) MarkSeen(ctx context.Context, residentID string, t *Target, sh
 
 func (s *Service) storeSeen(tx *gorm.DB, residentID string, d *Doubt) error {
 	row := model.SeenEntry{ResidentID: residentID, ActID: seenKeyOf(d.Latest()), Amount: d.Latest().Amount, At: s.Now()}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("put entry %s away: %w", d.ID, err)
-	}
-	return nil
+	return store.Upsert(tx, "put entry "+d.ID+" away", &row)
 }

@@ -9,7 +9,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -118,8 +117,8 @@ func (s *Service) FindBinding(ctx context.Context, caller model.Caller,
 // is called before pledged or paid amounts change, so it also records the change for the overview (总览) statistics.
 func (s *Service) LockLedger(tx *gorm.DB, of model.Purpose) error {
 	row := model.Ledger{PurposeType: of.Type, PurposeID: of.ID, OpenedAt: s.Now()}
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("open the ledger of %s %s: %w", of.Type, of.ID, err)
+	if err := store.CreateIfMissing(tx, fmt.Sprintf("open the ledger of %s %s", of.Type, of.ID), &row); err != nil {
+		return err
 	}
 	if err := figurelog.RecordPurpose(tx, of); err != nil {
 		return err

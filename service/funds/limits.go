@@ -7,7 +7,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -203,8 +202,8 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 		if err := registry.CheckNotRetired(s.DB, tx, propertyID); err != nil {
 			return err
 		}
-		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&b).Error; err != nil {
-			return fmt.Errorf("record the maintenance fund of home %s: %w", propertyID, err)
+		if err := store.Upsert(tx, "record the maintenance fund of home "+propertyID, &b); err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds,
 			model.Object{Type: "property", ID: propertyID, AreaCode: areaCode}, "record_balance", "")

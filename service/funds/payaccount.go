@@ -139,12 +139,10 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 		if read.DueOn < quantity.DateOf(s.Now()) {
 			return ReminderResult{}, ErrDueDayPast
 		}
-		done := tx.Exec(forgetAccount+" AND id = ?", p.Type, p.ID, read.ID)
-		if done.Error != nil {
-			return ReminderResult{}, fmt.Errorf("confirm the account for %s %s: %w", p.Type, p.ID, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ReminderResult{}, ErrAccountChanged
+		err = store.ExecOrFail(tx, ErrAccountChanged, fmt.Sprintf("confirm the account for %s %s", p.Type, p.ID),
+			forgetAccount+" AND id = ?", p.Type, p.ID, read.ID)
+		if err != nil {
+			return ReminderResult{}, err
 		}
 		told, err := s.payInto(tx, p, read.PayAccount)
 		if err != nil {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -79,8 +78,8 @@ func (s *Service) newRaise(caller model.Caller, propertyID string, e Entry) *mod
 }
 
 func (s *Service) saveRaise(ctx context.Context, tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(r).Error; err != nil {
-		return fmt.Errorf("keep money for home %s: %w", r.PropertyID, err)
+	if err := store.CreateIfMissing(tx, "keep money for home "+r.PropertyID, r); err != nil {
+		return err
 	}
 	var kept string
 	if err := tx.Raw("SELECT id FROM fund_raises WHERE slot = ?", r.Slot).Scan(&kept).Error; err != nil {
@@ -145,8 +144,8 @@ func (s *Service) CheckRaise(ctx context.Context, caller model.Caller, id string
 // starts from 0.
 func (s *Service) addToBalance(tx *gorm.DB, caller model.Caller, r *model.FundRaise) error {
 	row := model.MaintenanceBalance{PropertyID: r.PropertyID, AsOf: r.OnDate, UpdatedBy: caller.ID, UpdatedAt: s.Now()}
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("open the maintenance fund of home %s: %w", r.PropertyID, err)
+	if err := store.CreateIfMissing(tx, "open the maintenance fund of home "+r.PropertyID, &row); err != nil {
+		return err
 	}
 	return store.Exec(tx, "raise the maintenance fund of home "+r.PropertyID,
 		`UPDATE maintenance_balances SET balance = balance + ?, updated_by = ?, updated_at = ?

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -77,8 +76,8 @@ func (s *Service) saveStep(tx *gorm.DB, caller model.Caller, row model.LiftStep)
 	if err := tx.Raw(query, row.PlanID, row.Step).Scan(&before).Error; err != nil {
 		return fmt.Errorf("read step %s of lift plan %s: %w", row.Step, row.PlanID, err)
 	}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("note step %s of lift plan %s: %w", row.Step, row.PlanID, err)
+	if err := store.Upsert(tx, fmt.Sprintf("note step %s of lift plan %s", row.Step, row.PlanID), &row); err != nil {
+		return err
 	}
 	return s.Corrections.RecordOverwrite(tx, caller, corrections.Overwrite{Table: "lift_plans", ID: row.PlanID,
 		Reason: "修改办理进度", Before: snapshotStep(before), After: snapshotStep(row)})

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -61,8 +60,8 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 	maps.Copy(declined, in.Declined)
 	in.Declined = declined
 	in.Concerns = distinctConcerns(in.Concerns)
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&in).Error; err != nil {
-		return fmt.Errorf("keep the intent of home %s: %w", t.PropertyID, err)
+	if err := store.Upsert(tx, "keep the intent of home "+t.PropertyID, &in); err != nil {
+		return err
 	}
 	return messages.MarkAnswered(tx, caller.ID, "unit", t.UnitID)
 }
@@ -184,8 +183,8 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 			ID: store.NewID(), UnitID: u.ID, EstateID: u.EstateID, AreaCode: u.AreaCode, ResidentID: caller.ID,
 			PropertyID: ties[i].PropertyID, StartedAt: s.Now(),
 		}
-		if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&c).Error; err != nil {
-			return nil, fmt.Errorf("start a campaign in unit %s: %w", unitID, err)
+		if err := store.CreateIfMissing(tx, "start a campaign in unit "+unitID, &c); err != nil {
+			return nil, err
 		}
 		if running, err := readCampaign(tx, unitID); err != nil || running.ID != c.ID {
 			return running, err

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
@@ -209,8 +208,8 @@ func (s *Service) proposeVersion(ctx context.Context, tx *gorm.DB, caller model.
 		PlanID: held.ID, AreaCode: held.AreaCode, Title: d.Title, Terms: d.Terms, Reason: d.Reason, ProposedBy: caller.ID,
 		ProposedAt: s.Now(), Judgment: d.Judgment, OnlyJoining: d.OnlyJoining,
 	}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("propose a new version of lift plan %s: %w", held.ID, err)
+	if err := store.Upsert(tx, "propose a new version of lift plan "+held.ID, &row); err != nil {
+		return err
 	}
 	if err := releaseDrawings(tx, held.ID, d.Terms.DrawingIDs); err != nil {
 		return err

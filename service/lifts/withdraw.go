@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
@@ -98,10 +97,7 @@ func checkSecondPerson(tx *gorm.DB, caller model.Caller, p *model.LiftPlan) erro
 func (s *Service) storeWithdrawal(tx *gorm.DB, caller model.Caller, p *model.LiftPlan, reason string) error {
 	row := model.LiftWithdrawal{PlanID: p.ID, Version: p.Version, Reason: reason, RequestedBy: caller.ID,
 		RequestedAt: s.Now()}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("store the withdrawal of lift plan %s: %w", p.ID, err)
-	}
-	return nil
+	return store.Upsert(tx, "store the withdrawal of lift plan "+p.ID, &row)
 }
 
 func (s *Service) requestWithdrawal(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.LiftPlan,

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
@@ -75,10 +74,7 @@ func (s *Service) recordAttendance(tx *gorm.DB, m *model.Meeting, residentID str
 		ID: store.NewID(), MeetingID: m.ID, Attendee: residentID, ResidentID: residentID, PropertyID: from.PropertyID,
 		Name: s.Vault.Encrypt(attendeeName, name), At: now,
 	}
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("note who came to meeting %s: %w", m.ID, err)
-	}
-	return nil
+	return store.CreateIfMissing(tx, "note who came to meeting "+m.ID, &row)
 }
 
 // Signature is one line of a meeting's paper sign-in sheet (签到表).

@@ -166,10 +166,7 @@ func (s *Service) followCall(tx *gorm.DB, n *model.Notice) error {
 	if n.HappensUntil != nil && isMeetingPeriod(*n.HappensFrom, *n.HappensUntil) {
 		m.StartsAt, m.EndsAt = *n.HappensFrom, *n.HappensUntil
 	}
-	if err := tx.Select("*").Where("id = ?", m.ID).UpdateColumns(m).Error; err != nil {
-		return fmt.Errorf("save meeting %s: %w", m.ID, err)
-	}
-	return nil
+	return store.Update(tx, "save meeting "+m.ID, m.ID, m)
 }
 
 // AttendeeRecord lets staff correct (更正) or withdraw an attendee's name that they copied from a meeting's paper sign-in

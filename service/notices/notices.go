@@ -4,7 +4,6 @@ package notices
 
 import (
 	"context"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -78,10 +77,7 @@ func (s *Service) changeNotice(ctx context.Context, caller model.Caller, id, ver
 
 func (s *Service) updateNotice(tx *gorm.DB, n *model.Notice) error {
 	n.UpdatedAt = s.Now()
-	if err := tx.Select("*").Where("id = ?", n.ID).UpdateColumns(n).Error; err != nil {
-		return fmt.Errorf("save notice %s: %w", n.ID, err)
-	}
-	return nil
+	return store.Update(tx, "save notice "+n.ID, n.ID, n)
 }
 
 // FindForStaff returns a notice that the caller may manage, that is, one in the caller's area.

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
@@ -112,10 +111,7 @@ func (s *Service) submitRevision(tx *gorm.DB, caller model.Caller, n *model.Noti
 	if !s.NeedsReview(n.Kind) {
 		return s.reviseNotice(tx, caller, n, r)
 	}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&r).Error; err != nil {
-		return fmt.Errorf("propose a revision of notice %s: %w", n.ID, err)
-	}
-	return nil
+	return store.Upsert(tx, "propose a revision of notice "+n.ID, &r)
 }
 
 func (s *Service) checkRevisable(n *model.Notice) error {

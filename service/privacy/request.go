@@ -122,12 +122,10 @@ func (s *Service) AnswerRequest(ctx context.Context, caller model.Caller, id str
 	const update = `UPDATE data_requests SET status = ?, answer = ?, answered_by = ?, answered_at = ?
 WHERE id = ? AND status = 'open'`
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		done := tx.Exec(update, status, s.Vault.Encrypt(requestAnswer, answer), caller.ID, s.Now(), id)
-		if done.Error != nil {
-			return fmt.Errorf("answer request %s: %w", id, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrRequestAnswered
+		err := store.ExecOrFail(tx, ErrRequestAnswered, "answer request "+id, update, status,
+			s.Vault.Encrypt(requestAnswer, answer), caller.ID, s.Now(), id)
+		if err != nil {
+			return err
 		}
 		var r model.DataRequest
 		if err := tx.Raw("SELECT resident_id, area_code FROM data_requests WHERE id = ?", id).Take(&r).Error; err != nil {

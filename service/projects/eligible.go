@@ -274,8 +274,8 @@ func (s *Service) recordFinding(tx *gorm.DB, caller model.Caller, e *model.Estat
 	}
 	row := model.EstateFinding{EstateID: e.ID, Aspect: f.Aspect, Answer: f.Answer, Words: f.Words, StaffID: caller.ID,
 		FoundAt: s.Now()}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("note a finding of estate %s: %w", e.ID, err)
+	if err := store.Upsert(tx, "note a finding of estate "+e.ID, &row); err != nil {
+		return err
 	}
 	return files.Attach(tx, caller, FindingPapers(e.ID, f.Aspect), f.Files, at+".file_ids")
 }

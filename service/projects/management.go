@@ -2,11 +2,9 @@ package projects
 
 import (
 	"context"
-	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
@@ -119,8 +117,8 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 		}
 		// Use the service's clock, because updated_at is compared with the times at which votes were sealed.
 		clocked := tx.Session(&gorm.Session{NowFunc: s.Now})
-		if err := clocked.Clauses(clause.OnConflict{UpdateAll: true}).Create(&m).Error; err != nil {
-			return nil, fmt.Errorf("settle how estate %s is kept: %w", e.ID, err)
+		if err := store.Upsert(clocked, "settle how estate "+e.ID+" is kept", &m); err != nil {
+			return nil, err
 		}
 		if err := files.Attach(tx, caller, ManagementPapers(e.ID), papers, "body.file_ids"); err != nil {
 			return nil, err

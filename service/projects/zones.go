@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
@@ -205,8 +204,8 @@ func (s *Service) saveShared(tx *gorm.DB, caller model.Caller, row *model.Projec
 		budget.PaidOn = quantity.DateOf(s.Now())
 		budget.PaidOutdated = false
 	}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&budget).Error; err != nil {
-		return fmt.Errorf("store the budget of a zone: %w", err)
+	if err := store.Upsert(tx, "store the budget of a zone", &budget); err != nil {
+		return err
 	}
 	return s.recordZone(tx, zoneKey{row.StreetCode, row.Zone}, shared, firstDay)
 }

@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
@@ -239,8 +238,8 @@ func (s *Service) saveTallies(tx *gorm.DB, k *storedFigures) error {
 			rows = append(rows, model.SurveyTally{ID: k.tallyID(part), SurveyID: k.survey.ID,
 				State: s.Vault.Encrypt(tallyField, t.Save())})
 		}
-		if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&rows).Error; err != nil {
-			return fmt.Errorf("keep the figures of survey %s: %w", k.survey.ID, err)
+		if err := store.Upsert(tx, "keep the figures of survey "+k.survey.ID, &rows); err != nil {
+			return err
 		}
 	}
 	return nil

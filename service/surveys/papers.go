@@ -85,12 +85,10 @@ func (s *Service) DeletePaper(ctx context.Context, caller model.Caller, v *model
 		if err := s.holdOpen(tx, v); err != nil {
 			return err
 		}
-		deleted := tx.Exec("DELETE FROM survey_papers WHERE "+where+" AND id = ?", args...)
-		if deleted.Error != nil {
-			return fmt.Errorf("take back a paper of survey %s: %w", v.ID, deleted.Error)
-		}
-		if deleted.RowsAffected == 0 {
-			return fault.ErrNotFound
+		err := store.ExecOrFail(tx, fault.ErrNotFound, "take back a paper of survey "+v.ID,
+			"DELETE FROM survey_papers WHERE "+where+" AND id = ?", args...)
+		if err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "delete_unnamed_paper", "")
 	})

@@ -108,8 +108,8 @@ func (s *Service) changeSurvey(ctx context.Context, caller model.Caller, id, ver
 			return nil, err
 		}
 		v.UpdatedAt = s.Now()
-		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(v).Error; err != nil {
-			return nil, fmt.Errorf("save survey %s: %w", id, err)
+		if err := store.Update(tx, "save survey "+id, id, v); err != nil {
+			return nil, err
 		}
 		return v, s.Audit.RecordOn(ctx, tx, caller, model.WriteSurveys, v, verb, "")
 	})

@@ -152,10 +152,7 @@ func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.
 }
 
 func saveAnswer(tx *gorm.DB, row *model.WaitingAnswer) error {
-	if err := tx.Select("*").Where("id = ?", row.ID).UpdateColumns(row).Error; err != nil {
-		return fmt.Errorf("store waiting answer %s: %w", row.ID, err)
-	}
-	return nil
+	return store.Update(tx, "store waiting answer "+row.ID, row.ID, row)
 }
 
 // settle stores the final state of an unverified resident's answer to a poll or survey, and notifies the resident

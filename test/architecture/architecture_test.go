@@ -462,6 +462,7 @@ var (
 	gormReads     = []string{"Model", "Take", "First", "Last", "Find", "Table"}
 	gormWrites    = []string{"Create", "CreateInBatches", "Save", "Delete", "FirstOrCreate"}
 	storeWrites   = []string{"InsertRows", "InsertAll", "UpdateRows", "ReplaceFrom"}
+	entityWrites  = []string{"Create", "CreateIfMissing", "Upsert", "Update"} // of store; the entity comes last
 	storeErasures = []string{"DeleteRows", "EmptyColumns"}
 	gormNamings   = schema.NamingStrategy{}
 )
@@ -487,8 +488,8 @@ func (r *tableReader) inspect(n ast.Node) bool {
 		if ok && slices.Contains(storeWrites, method.Sel.Name) && len(n.Args) > 1 {
 			r.note(r.tableOf(n.Args[1]), true, n)
 		}
-		if ok && method.Sel.Name == "Create" && len(n.Args) == 3 { // store.Create
-			r.note(r.tableOf(n.Args[2]), true, n)
+		if ok && slices.Contains(entityWrites, method.Sel.Name) && len(n.Args) > 2 {
+			r.note(r.tableOf(n.Args[len(n.Args)-1]), true, n)
 		}
 		if !ok || len(n.Args) == 0 || r.types[method.X].Type == nil || r.types[method.X].Type.String() != "*gorm.io/gorm.DB" {
 			return true

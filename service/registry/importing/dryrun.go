@@ -156,12 +156,9 @@ func (s *Service) ApplyDryRun(ctx context.Context, caller model.Caller, id strin
 // endDryRun deletes the saved preview (dry run) of an import of an owners' list, and discards its file. It returns
 // ErrRosterApplied if the preview no longer exists.
 func (s *Service) endDryRun(tx *gorm.DB, id string) error {
-	ended := tx.Exec("DELETE FROM roster_dry_runs WHERE id = ?", id)
-	if ended.Error != nil {
-		return fmt.Errorf("forget dry run %s: %w", id, ended.Error)
-	}
-	if ended.RowsAffected == 0 {
-		return ErrRosterApplied
+	err := store.ExecOrFail(tx, ErrRosterApplied, "forget dry run "+id, "DELETE FROM roster_dry_runs WHERE id = ?", id)
+	if err != nil {
+		return err
 	}
 	return files.Discard(tx, fileOfDryRun(id))
 }

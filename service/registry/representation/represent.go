@@ -218,8 +218,8 @@ func (s *Service) changeRepresentation(ctx context.Context, caller model.Caller,
 		if err != nil {
 			return err
 		}
-		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(&r).Error; err != nil {
-			return fmt.Errorf("save representation %s: %w", id, err)
+		if err := store.Update(tx, "save representation "+id, id, &r); err != nil {
+			return err
 		}
 		return s.Audit.Record(ctx, tx, representationEntry(caller, &r, verb, r.Reason))
 	})

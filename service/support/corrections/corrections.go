@@ -128,8 +128,8 @@ func (s *Service) Correct(ctx context.Context, caller model.Caller, k Kind, id s
 			}
 		}
 		if r.Row != nil {
-			if err := tx.Select("*").Where("id = ?", id).UpdateColumns(r.Row).Error; err != nil {
-				return fmt.Errorf("correct %s %s: %w", k.Table, id, err)
+			if err := store.Update(tx, "correct "+k.Table+" "+id, id, r.Row); err != nil {
+				return err
 			}
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, k.Right, r.Audited, "correct", e.Labels())

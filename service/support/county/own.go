@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -43,10 +42,7 @@ func (k Setting[T]) Save(tx *gorm.DB, street, code string, value T) error {
 		return fmt.Errorf("encode the setting %s %s: %w", k, code, err)
 	}
 	row := model.AreaSetting{AreaCode: street, Kind: string(k), Code: code, Content: string(content)}
-	if err := tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&row).Error; err != nil {
-		return fmt.Errorf("store the setting %s %s: %w", k, code, err)
-	}
-	return nil
+	return store.Upsert(tx, fmt.Sprintf("store the setting %s %s", k, code), &row)
 }
 
 // Overlay merges a street's own values of a setting into the county-wide list rows. A street value replaces the row

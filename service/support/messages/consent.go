@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
@@ -114,8 +113,8 @@ func entryOf(c consentChange, delta int) model.ConsentEntry {
 // permits (订阅授权). It creates the row if it is missing.
 func (s *Service) lockConsent(tx *gorm.DB, resident, template string, now time.Time) (*model.TemplateConsent, error) {
 	row := model.TemplateConsent{ResidentID: resident, TemplateID: template, UpdatedAt: now}
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
-		return nil, fmt.Errorf("begin a balance of consents: %w", err)
+	if err := store.CreateIfMissing(tx, "begin a balance of consents", &row); err != nil {
+		return nil, err
 	}
 	query := s.DB.Locked("SELECT * FROM template_consents WHERE resident_id = ? AND template_id = ?")
 	if err := tx.Raw(query, resident, template).Take(&row).Error; err != nil {

@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/files"
 	"gongdi/internal/store"
@@ -76,10 +75,7 @@ func (s *Service) SubmitOnce(tx *gorm.DB, by model.Caller, item Item) error {
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error; err != nil {
-		return fmt.Errorf("put %s %s to the check: %w", item.About.Type, item.About.ID, err)
-	}
-	return nil
+	return store.CreateIfMissing(tx, "put "+item.About.Type+" "+item.About.ID+" to the check", &rows)
 }
 
 func (s *Service) newCheck(by model.Caller, item Item, part string, kind model.SafetyKind) model.SafetyCheck {

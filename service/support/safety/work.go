@@ -186,8 +186,5 @@ func (s *Service) changeIn(tx *gorm.DB, id string, fn func(*model.SafetyCheck) b
 	if c == nil || !fn(c) {
 		return nil // replaced meanwhile, or nothing to do
 	}
-	if err := tx.Select("*").Where("id = ?", id).UpdateColumns(c).Error; err != nil {
-		return fmt.Errorf("save check %s: %w", id, err)
-	}
-	return nil
+	return store.Update(tx, "save check "+id, id, c)
 }

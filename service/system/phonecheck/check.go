@@ -89,13 +89,11 @@ func storeCheck(tx *gorm.DB, code string, check PhoneCheck) error {
 		}
 		return tx.Select("revision", "steps").Where("revision < ?", check.Revision).Updates(&check).Error
 	}
-	used := tx.Exec("UPDATE phone_check_codes SET phones = phones + 1 WHERE code = ? AND expires_at > ? AND phones < ?",
-		code, check.StartedAt, phonesPerCode)
-	if used.Error != nil {
-		return fmt.Errorf("use a self-check's code: %w", used.Error)
-	}
-	if used.RowsAffected == 0 {
-		return ErrCode
+	err := store.ExecOrFail(tx, ErrCode, "use a self-check's code",
+		"UPDATE phone_check_codes SET phones = phones + 1 WHERE code = ? AND expires_at > ? AND phones < ?", code,
+		check.StartedAt, phonesPerCode)
+	if err != nil {
+		return err
 	}
 	return tx.Create(&check).Error
 }

@@ -134,12 +134,10 @@ func (s *Service) AnswerEvidenceRequest(ctx context.Context, caller model.Caller
 		if err != nil {
 			return err
 		}
-		done := tx.Exec(answerRequest, status, s.Vault.Encrypt(evidenceAnswer, answer), caller.ID, s.Now(), id)
-		if done.Error != nil {
-			return fmt.Errorf("answer request %s: %w", id, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrEvidenceAnswered
+		err = store.ExecOrFail(tx, ErrEvidenceAnswered, "answer request "+id, answerRequest, status,
+			s.Vault.Encrypt(evidenceAnswer, answer), caller.ID, s.Now(), id)
+		if err != nil {
+			return err
 		}
 		if err := s.notifyOfAnswer(tx, m, r, evidenceHeadlines[status]); err != nil {
 			return err

@@ -391,10 +391,7 @@ func readGrant(tx *gorm.DB, query string, arg any) (*model.Grant, error) {
 }
 
 func saveGrant(tx *gorm.DB, g *model.Grant) error {
-	if err := tx.Select("*").Where("id = ?", g.ID).UpdateColumns(g).Error; err != nil {
-		return fmt.Errorf("save grant %s: %w", g.ID, err)
-	}
-	return nil
+	return store.Update(tx, "save grant "+g.ID, g.ID, g)
 }
 
 // EraseGrantNames erases the names, the agent's phone index and the reason from proxy grants.

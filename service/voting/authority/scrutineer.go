@@ -89,12 +89,10 @@ func (s *Service) DismissScrutineer(ctx context.Context, caller model.Caller, mo
 		if m.Stage != model.StagePublished { // A sealed result names its scrutineers, so they cannot change.
 			return motion.ClosedError(m)
 		}
-		gone := tx.Exec(dismissScrutineer, s.Now(), motionID, residentID)
-		if gone.Error != nil {
-			return fmt.Errorf("dismiss a scrutineer of motion %s: %w", motionID, gone.Error)
-		}
-		if gone.RowsAffected == 0 {
-			return fault.ErrNotFound
+		err = store.ExecOrFail(tx, fault.ErrNotFound, "dismiss a scrutineer of motion "+motionID, dismissScrutineer, s.Now(),
+			motionID, residentID)
+		if err != nil {
+			return err
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "dismiss_scrutineer", "")
 	})

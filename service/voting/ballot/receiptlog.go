@@ -127,8 +127,8 @@ func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motion
 		now := s.Now()
 		line.PaperReceipt = *stored
 		line.StruckAt, line.StruckBy, line.StruckReason = &now, caller.ID, reason
-		if err := tx.Select("*").Where("id = ?", id).UpdateColumns(&line.PaperReceipt).Error; err != nil {
-			return fmt.Errorf("strike papers of motion %s: %w", motionID, err)
+		if err := store.Update(tx, "strike papers of motion "+motionID, id, &line.PaperReceipt); err != nil {
+			return err
 		}
 		if err := s.detachFromReceipt(tx, caller, m, &line.PaperReceipt); err != nil {
 			return err

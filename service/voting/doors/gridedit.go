@@ -3,8 +3,7 @@ package doors
 import (
 	"fmt"
 
-	"gorm.io/gorm/clause"
-
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
 )
@@ -59,8 +58,8 @@ func restoreReleasedBuildings(r *endings.Run) error {
 	}
 	for _, id := range released {
 		row := model.StaffBuilding{StaffID: r.SubjectID, BuildingID: id}
-		if err := r.Tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error; err != nil {
-			return fmt.Errorf("restore the buildings of account %s: %w", r.SubjectID, err)
+		if err := store.CreateIfMissing(r.Tx, "restore the buildings of account "+r.SubjectID, &row); err != nil {
+			return err
 		}
 	}
 	_, remaining, err := releaseUnfitBuildings(r)

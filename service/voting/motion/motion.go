@@ -211,8 +211,8 @@ func (s *Base) RecordEvent(ctx context.Context, tx *gorm.DB, caller model.Caller
 
 // Save writes all columns of a motion. updated_at is taken from m, not set by gorm.
 func Save(tx *gorm.DB, m *model.Motion) error {
-	if err := tx.Select("*").Where("id = ?", m.ID).UpdateColumns(m).Error; err != nil {
-		return fmt.Errorf("save motion %s: %w", m.ID, err)
+	if err := store.Update(tx, "save motion "+m.ID, m.ID, m); err != nil {
+		return err
 	}
 	return figurelog.Record(tx, figurelog.Motion, m.ID)
 }

@@ -281,12 +281,10 @@ func (s *Service) AnswerReport(ctx context.Context, caller model.Caller, m *mode
 	outcome model.ReportStatus, answer string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		now := s.Now()
-		done := tx.Exec(answerReport, outcome, s.Vault.Encrypt(reportAnswer, answer), caller.ID, now, id)
-		if done.Error != nil {
-			return fmt.Errorf("answer report %s: %w", id, done.Error)
-		}
-		if done.RowsAffected == 0 {
-			return ErrReportAnswered
+		err := store.ExecOrFail(tx, ErrReportAnswered, "answer report "+id, answerReport, outcome,
+			s.Vault.Encrypt(reportAnswer, answer), caller.ID, now, id)
+		if err != nil {
+			return err
 		}
 		var resident string
 		if err := tx.Raw("SELECT resident_id FROM roll_reports WHERE id = ?", id).Scan(&resident).Error; err != nil {

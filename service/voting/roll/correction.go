@@ -167,10 +167,7 @@ func readProposal(tx *gorm.DB, motionID, id string) (*model.RollCorrection, erro
 }
 
 func saveCorrection(tx *gorm.DB, c *model.RollCorrection) error {
-	if err := tx.Select("*").Where("id = ?", c.ID).UpdateColumns(c).Error; err != nil {
-		return fmt.Errorf("save correction %s: %w", c.ID, err)
-	}
-	return nil
+	return store.Update(tx, "save correction "+c.ID, c.ID, c)
 }
 
 func readCorrection(tx *gorm.DB, motionID, id string) (*model.RollCorrection, error) {
