@@ -150,3 +150,10 @@ func (u *Upload) Content() (content io.ReaderAt, size int64, name string, err er
 	}
 	return file.File, file.Size, file.Filename, nil
 }
+
+// FilePath is the input of a route that returns a file attached to an object.
+type FilePath struct {
+	ID     string `path:"id"`
+	FileID string `path:"file_id"`
+	Sized
+}

@@ -145,6 +145,11 @@ func Convert[Result, T any](result Result, err error, shape func(Result) T) (*Bo
 	return Answer(shape(result)), nil
 }
 
+// IDPath is the input of a route whose path names one object.
+type IDPath struct {
+	ID string `path:"id"`
+}
+
 // Nothing is the output type of an endpoint that has no response body.
 type Nothing struct{}
 

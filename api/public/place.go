@@ -135,9 +135,7 @@ type noticeBody struct {
 	At        registry.Place   `json:"at"`
 }
 
-func (h *handlers) showNotice(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[noticeBody], error) {
+func (h *handlers) showNotice(ctx context.Context, in *api.IDPath) (*api.Body[noticeBody], error) {
 	n, err := h.Notices.Published(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -103,18 +103,14 @@ func (h *handlers) howToBind() string {
 	return "打开微信小程序登录，选择小区和房屋，填写产权人姓名和证件号码后六位（或用登记的手机号验证），即可参与。不方便用手机的，可到社区领取纸质表决票。"
 }
 
-func (h *handlers) showAssembly(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[motionBody], error) {
+func (h *handlers) showAssembly(ctx context.Context, in *api.IDPath) (*api.Body[motionBody], error) {
 	if _, err := motion.OnlyAssembly(h.Voting.FindPublished(ctx, in.ID)); err != nil {
 		return nil, err
 	}
 	return h.showMotion(ctx, in)
 }
 
-func (h *handlers) showMotion(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[motionBody], error) {
+func (h *handlers) showMotion(ctx context.Context, in *api.IDPath) (*api.Body[motionBody], error) {
 	m, err := h.Voting.FindPublished(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -170,9 +166,7 @@ type surveyPage struct {
 
 // showSurvey returns the statistics of a survey whose results the office has made public. It never includes free-text
 // answers.
-func (h *handlers) showSurvey(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[surveyPage], error) {
+func (h *handlers) showSurvey(ctx context.Context, in *api.IDPath) (*api.Body[surveyPage], error) {
 	r, err := h.Surveys.PublicResults(ctx, in.ID)
 	if err != nil {
 		return nil, err

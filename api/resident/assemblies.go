@@ -30,7 +30,7 @@ func (h *handlers) seesAssembly(ctx context.Context, caller model.Caller, param 
 	return motion.OnlyAssembly(h.seesMotion(ctx, caller, param))
 }
 
-func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[votebody.AssemblyTally], error) {
+func (h *handlers) showAssemblyTally(ctx context.Context, in *api.IDPath) (*api.Body[votebody.AssemblyTally], error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -102,8 +102,6 @@ func (h *handlers) listBindings(ctx context.Context, _ *struct{}) (*api.Body[api
 	return api.AnswerAll(h.describeBindings(ctx, ties...))
 }
 
-func (h *handlers) moveOut(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (h *handlers) moveOut(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Bindings.MoveOut(ctx, api.Caller(ctx), in.ID)
 }

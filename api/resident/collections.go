@@ -30,7 +30,7 @@ type ownCollectionBody struct {
 }
 
 func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollection,
-	_ *LiftPath) (*api.Body[ownCollectionBody], error) {
+	_ *api.IDPath) (*api.Body[ownCollectionBody], error) {
 	v, err := h.Collections.ViewOwnCollection(ctx, own)
 	if err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollec
 }
 
 func (h *handlers) promiseAmount(ctx context.Context, own *collection.OwnCollection, in *struct {
-	LiftPath
+	api.IDPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Amount  quantity.Fen `json:"amount_fen" minimum:"0" maximum:"1000000000000" doc:"the amount asked of the home, as the client read it; 0 if decline is true"`

@@ -203,13 +203,8 @@ func (h *handlers) likeComplaints(ctx context.Context, in *struct {
 	return api.AnswerAll(h.Complaints.Nearby(ctx, api.Caller(ctx), in.ID, in.Category, in.Building))
 }
 
-// ComplaintPath is the path parameter that identifies a case (诉求件).
-type ComplaintPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) showComplaint(ctx context.Context, c *model.Complaint,
-	_ *ComplaintPath) (*api.Body[casebody.OpenedCase], error) {
+	_ *api.IDPath) (*api.Body[casebody.OpenedCase], error) {
 	return h.newOpenedCaseBody(ctx, c)
 }
 
@@ -221,12 +216,12 @@ func (h *handlers) newOpenedCaseBody(ctx context.Context, c *model.Complaint) (*
 	return api.Answer(casebody.NewOpenedCase(o, h.Complaints.Now())), nil
 }
 
-func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {
-	return in.Show(ctx, c, h.Complaints, h.Files)
+func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *api.FilePath) (*api.File, error) {
+	return casebody.ShowFile(ctx, in, c, h.Complaints, h.Files)
 }
 
 func (h *handlers) rateComplaint(ctx context.Context, in *struct {
-	ComplaintPath
+	api.IDPath
 	Body struct {
 		Stars    int    `json:"stars,omitempty" minimum:"1" maximum:"5" doc:"the rating in stars; may be omitted"`
 		Resolved bool   `json:"resolved"`
@@ -243,7 +238,7 @@ func (h *handlers) rateComplaint(ctx context.Context, in *struct {
 }
 
 func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
-	ComplaintPath
+	api.IDPath
 	Body struct {
 		Stars  int      `json:"stars,omitempty" minimum:"1" maximum:"5" doc:"an optional rating, in stars, of the answer that the case received"`
 		Reason string   `json:"reason" minLength:"1" maxLength:"2000"`
@@ -259,7 +254,7 @@ func (h *handlers) reopenComplaint(ctx context.Context, in *struct {
 }
 
 func (h *handlers) addCaseMessage(ctx context.Context, in *struct {
-	ComplaintPath
+	api.IDPath
 	Body complaints.Message
 }) (*api.Body[casebody.OpenedCase], error) {
 	c, err := h.Complaints.AddMessage(ctx, api.Caller(ctx), in.ID, in.Body)
@@ -285,7 +280,7 @@ type joiningBody struct {
 }
 
 func (h *handlers) meToo(ctx context.Context, in *struct {
-	ComplaintPath
+	api.IDPath
 	Body *joiningBody
 }) (*api.Body[joinedBody], error) {
 	if in.Body == nil {

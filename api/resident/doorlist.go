@@ -24,7 +24,7 @@ func (h *handlers) registerDoorList(a *api.API, tag string) {
 }
 
 func (h *handlers) showDoorList(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Building string `query:"building" maxLength:"200" doc:"returns only this building, one of the response's buildings; all buildings if omitted"`
 	api.Page
 }) (*api.Body[doorListBody], error) {

@@ -27,7 +27,7 @@ func (h *handlers) registerEvidence(a *api.API) {
 		h.writeEvidence)
 }
 
-func (h *handlers) showEvidenceRequest(ctx context.Context, in *MotionPath) (*api.Body[evidenceRequestBody], error) {
+func (h *handlers) showEvidenceRequest(ctx context.Context, in *api.IDPath) (*api.Body[evidenceRequestBody], error) {
 	r, err := h.Voting.Authority.FindEvidenceRequest(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func (h *handlers) showEvidenceRequest(ctx context.Context, in *MotionPath) (*ap
 }
 
 func (h *handlers) askForEvidence(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
@@ -48,10 +48,10 @@ func (h *handlers) askForEvidence(ctx context.Context, in *struct {
 	if err := h.Voting.Authority.RequestEvidence(ctx, api.Caller(ctx), m, in.Body.Reason); err != nil {
 		return nil, err
 	}
-	return h.showEvidenceRequest(ctx, &in.MotionPath)
+	return h.showEvidenceRequest(ctx, &in.IDPath)
 }
 
-func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeEvidence(ctx context.Context, in *api.IDPath) (*api.File, error) {
 	if _, err := h.Voting.EnsureSealed(ctx, in.ID); err != nil {
 		return nil, err
 	}

@@ -46,7 +46,7 @@ func (h *handlers) registerFunds(a *api.API) {
 }
 
 func (h *handlers) pledgeLift(ctx context.Context, home *registry.BoundHome, in *struct {
-	LiftPath
+	api.IDPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Version int                   `json:"plan_version" minimum:"1" maximum:"100000" doc:"the version of the lift plan that the caller read"`
@@ -95,12 +95,12 @@ func (h *handlers) myPledges(ctx context.Context,
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *LiftPath) (*api.Body[fundbody.PledgeBody], error) {
+	_ *api.IDPath) (*api.Body[fundbody.PledgeBody], error) {
 	return fundbody.AnswerWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) sayPaid(ctx context.Context, pledge *model.Pledge, in *struct {
-	LiftPath
+	api.IDPath
 	Body struct {
 		IsPaid bool `json:"said_paid" doc:"true reports the pledge as paid, which pauses payment requests for 14 days while staff look for the money; false clears the report"`
 	}
@@ -109,7 +109,7 @@ func (h *handlers) sayPaid(ctx context.Context, pledge *model.Pledge, in *struct
 }
 
 func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	LiftPath
+	api.IDPath
 	Body fundbody.TopUpBody
 }) (*api.Nothing, error) {
 	return nil, h.Settlements.AnswerTopUp(ctx, api.Caller(ctx), pledge,
@@ -117,14 +117,14 @@ func (h *handlers) acceptTopUp(ctx context.Context, pledge *model.Pledge, in *st
 }
 
 func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	LiftPath
+	api.IDPath
 	Body fundbody.TopUpBody
 }) (*api.Nothing, error) {
 	return nil, h.Settlements.AnswerTopUp(ctx, api.Caller(ctx), pledge,
 		settlement.Answer{Declines: true, SettlementID: in.Body.SettlementID, Part: in.Body.Part})
 }
 
-func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *LiftPath) (*api.File, error) {
+func (h *handlers) ownCertificate(ctx context.Context, pledge *model.Pledge, in *api.IDPath) (*api.File, error) {
 	all, err := h.Funds.BuildCertificates(ctx, api.Caller(ctx), pledge)
 	if err != nil {
 		return nil, err
@@ -138,7 +138,7 @@ type certificateTextBody struct {
 }
 
 func (h *handlers) transcribeCertificate(ctx context.Context, pledge *model.Pledge,
-	_ *LiftPath) (*api.Body[certificateTextBody], error) {
+	_ *api.IDPath) (*api.Body[certificateTextBody], error) {
 	all, err := h.Funds.BuildCertificates(ctx, api.Caller(ctx), pledge)
 	if err != nil {
 		return nil, err
@@ -147,7 +147,7 @@ func (h *handlers) transcribeCertificate(ctx context.Context, pledge *model.Pled
 }
 
 func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
-	_ *LiftPath) (*api.Body[fundbody.OverviewBody], error) {
+	_ *api.IDPath) (*api.Body[fundbody.OverviewBody], error) {
 	o, err := h.Funds.OverviewOf(ctx, purpose.Purpose)
 	if err != nil {
 		return nil, err

@@ -76,9 +76,7 @@ func (h *handlers) listGrants(ctx context.Context, _ *struct{}) (*api.Body[api.L
 	})
 }
 
-func (h *handlers) revokeGrant(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (h *handlers) revokeGrant(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Voting.Authority.RevokeGrant(ctx, api.Caller(ctx), in.ID)
 }
 

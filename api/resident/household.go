@@ -23,9 +23,8 @@ func (h *handlers) ownsRequestedHome(ctx context.Context, caller model.Caller, p
 	return h.Bindings.HasHouseholdRequest(ctx, caller, param("id"))
 }
 
-func (h *handlers) showHouseholdRequest(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[binding.HouseholdRequest], error) {
+func (h *handlers) showHouseholdRequest(ctx context.Context, in *api.IDPath) (*api.Body[binding.HouseholdRequest],
+	error) {
 	request, err := h.Bindings.ShowHouseholdRequest(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err

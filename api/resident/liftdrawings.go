@@ -51,7 +51,7 @@ func (h *handlers) checkDrawingIsPublicised(ctx context.Context, caller model.Ca
 }
 
 func (h *handlers) showLiftDrawing(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

@@ -147,14 +147,8 @@ func (h *handlers) recordIntent(ctx context.Context, tie *registry.BoundHome, in
 	return h.listLiftIntents(ctx, []registry.BoundHome{*tie}, &in.UnitPath)
 }
 
-// LiftPath is the path parameter {id}. It identifies a lift plan, but routes for pledges, collections and the like also
-// use it for their own IDs.
-type LiftPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) showLift(ctx context.Context, plan *lifts.SeenPlan,
-	_ *LiftPath) (*api.Body[liftbody.LiftPlanBody], error) {
+	_ *api.IDPath) (*api.Body[liftbody.LiftPlanBody], error) {
 	p, err := h.Lifts.Read(ctx, plan.LiftPlan, 0)
 	if err != nil {
 		return nil, err
@@ -162,7 +156,7 @@ func (h *handlers) showLift(ctx context.Context, plan *lifts.SeenPlan,
 	return api.Answer(newPlanBody(p, plan.Ties)), nil
 }
 
-func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, _ *LiftPath) (*api.File, error) {
+func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, _ *api.IDPath) (*api.File, error) {
 	state, err := h.Lifts.StateOf(ctx, plan.LiftPlan, 0)
 	if err != nil {
 		return nil, err
@@ -177,7 +171,7 @@ type agreementTextBody struct {
 }
 
 func (h *handlers) transcribeAgreement(ctx context.Context, plan *lifts.SeenPlan,
-	_ *LiftPath) (*api.Body[agreementTextBody], error) {
+	_ *api.IDPath) (*api.Body[agreementTextBody], error) {
 	state, err := h.Lifts.StateOf(ctx, plan.LiftPlan, 0)
 	if err != nil {
 		return nil, err
@@ -254,7 +248,7 @@ func newVariantBody(m lifts.OwnShare) VariantBody {
 }
 
 func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
-	LiftPath
+	api.IDPath
 	PropertyID string `query:"property_id" maxLength:"64" doc:"the id of the home; defaults to the caller's first home in the stairwell"`
 }) (*api.Body[myShareBody], error) {
 	tie, err := h.findOwnHome(ctx, p, in.PropertyID)
@@ -346,7 +340,7 @@ func (h *handlers) findOwnHome(ctx context.Context, p *lifts.SeenPlan, propertyI
 }
 
 type signRequest struct {
-	LiftPath
+	api.IDPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Version int  `json:"agreement_version" minimum:"1" maximum:"100000" doc:"the version of the agreement that the caller read"`

@@ -51,9 +51,7 @@ type committeeMemberBody struct {
 	Annulled bool               `json:"annulled,omitempty" doc:"true if the election that chose this member was annulled"`
 }
 
-func (h *handlers) showManagement(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[managementBody], error) {
+func (h *handlers) showManagement(ctx context.Context, in *api.IDPath) (*api.Body[managementBody], error) {
 	k, err := h.Projects.ReadManagement(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -44,9 +44,8 @@ func (h *handlers) shownMeeting(ctx context.Context, m *model.Meeting) (*api.Bod
 	return api.Answer(body), err
 }
 
-func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting, _ *struct {
-	ID string `path:"id"`
-}) (*api.Body[shownMeeting], error) {
+func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting, _ *api.IDPath) (*api.Body[shownMeeting],
+	error) {
 	return h.shownMeeting(ctx, meeting)
 }
 

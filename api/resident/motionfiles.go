@@ -20,13 +20,13 @@ type motionFilesBody struct {
 	Files []string `json:"file_ids"`
 }
 
-func (h *handlers) listMotionFiles(ctx context.Context, in *MotionPath) (*api.Body[motionFilesBody], error) {
+func (h *handlers) listMotionFiles(ctx context.Context, in *api.IDPath) (*api.Body[motionFilesBody], error) {
 	ids, err := h.Files.IDs(ctx, motion.AttachmentsOf(in.ID))
 	return api.Answer(motionFilesBody{ids}), err
 }
 
 func (h *handlers) showMotionFile(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

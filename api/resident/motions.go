@@ -125,14 +125,9 @@ type castBody struct {
 	Options []string         `json:"options,omitempty"`
 }
 
-// MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
-type MotionPath struct {
-	ID string `path:"id"`
-}
-
 // VoterPath holds the path parameters that identify a voter on a motion's voter roll (表决名册).
 type VoterPath struct {
-	MotionPath
+	api.IDPath
 	VoterID string `path:"voter_id"`
 }
 
@@ -206,7 +201,7 @@ func (h *handlers) addOutcome(ctx context.Context, body *motionBody) error {
 	return nil
 }
 
-func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[motionBody], error) {
+func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[motionBody], error) {
 	m, err := h.Voting.SealIfOver(ctx, m)
 	if err != nil {
 		return nil, err
@@ -330,7 +325,7 @@ func (h *handlers) castBallot(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showTally(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Known string `header:"If-None-Match"`
 }) (*votebody.TallyAnswer, error) {
 	t, err := h.Voting.Tally(ctx, in.ID)

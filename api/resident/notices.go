@@ -76,9 +76,7 @@ type shownNotice struct {
 	Telephone *casebody.OfficeTelephone `json:"overdue_telephone,omitempty" doc:"the office telephone to call if one of the caller's objections is overdue"`
 }
 
-func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[shownNotice], error) {
+func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.Body[shownNotice], error) {
 	caller := api.Caller(ctx)
 	n = n.Masked()
 	body := shownNotice{NoticeBody: noticebody.Notice(n, h.Notices.Now())}
@@ -125,11 +123,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *struct {
 	return api.Answer(body), nil
 }
 
-func (h *handlers) noticeFile(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) noticeFile(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, notices.FilesOf(in.ID), in.FileID)
 }
 
@@ -192,8 +186,6 @@ func (h *handlers) suggest(ctx context.Context, noticeID, text string) (*api.Bod
 	return api.Answer(saidBody{ID: g.ID, Status: string(g.Status)}), nil
 }
 
-func (h *handlers) withdrawObjection(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (h *handlers) withdrawObjection(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Notices.WithdrawObjection(ctx, api.Caller(ctx), in.ID)
 }

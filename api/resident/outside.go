@@ -14,9 +14,7 @@ type ownOutsideRecord struct {
 	CaseID    string `json:"complaint_id,omitempty" doc:"the id of the case that holds the caller's objection to the record"`
 }
 
-func (h *handlers) showOutsideRecord(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[ownOutsideRecord], error) {
+func (h *handlers) showOutsideRecord(ctx context.Context, in *api.IDPath) (*api.Body[ownOutsideRecord], error) {
 	own, err := outside.ReadForResident(h.Reporting.DB.Read(ctx), api.Caller(ctx).ID, in.ID, h.Reporting.Now())
 	if err != nil {
 		return nil, err

@@ -66,7 +66,7 @@ type standingBody struct {
 }
 
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
 	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, ballot.PendingFilter{}, in.Offset(), in.PageSize)
@@ -89,7 +89,7 @@ func (h *handlers) showScan(ctx context.Context, in *struct {
 }
 
 func (h *handlers) checkPapers(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body votebody.Confirmations
 }) (*api.Body[api.List[votebody.Checked]], error) {
 	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)

@@ -67,7 +67,7 @@ func reportOf(r *model.RollReport) reportBody {
 }
 
 func (h *handlers) reportRoll(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		PropertyID string   `json:"property_id" minLength:"1" maxLength:"64"`
 		Words      string   `json:"words" minLength:"1" maxLength:"500"`

@@ -34,13 +34,8 @@ func (h *handlers) listSchemes(ctx context.Context, in *struct {
 	return api.ConvertPage(rows, total, err, schemebody.SchemeListed)
 }
 
-// SchemePath is the path parameter that identifies a renewal scheme (改造方案).
-type SchemePath struct {
-	ID string `path:"id"`
-}
-
 type schemeVersionQuery struct {
-	SchemePath
+	api.IDPath
 	Version int `query:"version" minimum:"0" maximum:"100000" doc:"the number of the version to return; defaults to the latest published version"`
 }
 
@@ -54,7 +49,7 @@ func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {
-	SchemePath
+	api.IDPath
 	schemebody.SchemeVersions
 }) (*api.Body[schemebody.SchemeDiffBody], error) {
 	return in.Compare(ctx, row, h.Schemes.ReadPublished)
@@ -69,7 +64,7 @@ func (h *handlers) printScheme(ctx context.Context, row *model.Scheme, in *schem
 }
 
 func (h *handlers) schemeFile(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
@@ -80,7 +75,7 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 }
 
 func (h *handlers) schemeSuggestions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	caller := api.Caller(ctx)
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, caller.ID)
 	return api.ConvertAll(rows, err, schemebody.SchemeSuggestion(caller))

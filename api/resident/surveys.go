@@ -40,13 +40,8 @@ type surveyForResident struct {
 	Responses []surveys.GivenAnswers `json:"my_responses"`
 }
 
-// SurveyPath is the path parameter that identifies a survey.
-type SurveyPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) showSurvey(ctx context.Context, v *model.Survey,
-	_ *SurveyPath) (*api.Body[surveyForResident], error) {
+	_ *api.IDPath) (*api.Body[surveyForResident], error) {
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	if err != nil {
 		return nil, err
@@ -67,7 +62,7 @@ func (h *handlers) showSurvey(ctx context.Context, v *model.Survey,
 }
 
 func (h *handlers) answerSurvey(ctx context.Context, v *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	Body struct {
 		Answers    opinion.Answers `json:"answers"`
 		PropertyID string          `json:"property_id,omitempty" maxLength:"64" doc:"the id of the home to answer for; may be omitted if the caller has only one home in the survey, or the survey is answered per person"`
@@ -83,7 +78,7 @@ func (h *handlers) answerSurvey(ctx context.Context, v *model.Survey, in *struct
 }
 
 func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey,
-	_ *SurveyPath) (*api.Body[surveys.DraftAnswers], error) {
+	_ *api.IDPath) (*api.Body[surveys.DraftAnswers], error) {
 	b, err := h.Surveys.ReadDraftAnswers(ctx, api.Caller(ctx), v)
 	if err != nil {
 		return nil, err
@@ -92,7 +87,7 @@ func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey,
 }
 
 func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	Body struct {
 		Answers    opinion.Answers `json:"answers" doc:"the answers so far; they must be valid but need not be complete"`
 		PropertyID string          `json:"property_id,omitempty" maxLength:"64"`

@@ -60,9 +60,7 @@ type worksProjectBody struct {
 	Review     *projects.ReviewResult               `json:"representatives,omitempty" doc:"how residents' representatives took part in the acceptance; omitted if this is not recorded"`
 }
 
-func (h *handlers) showWorks(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[worksBody], error) {
+func (h *handlers) showWorks(ctx context.Context, in *api.IDPath) (*api.Body[worksBody], error) {
 	site, err := h.Projects.SiteOf(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
@@ -89,11 +87,7 @@ func worksProject(v *projects.View, review *projects.ReviewResult) worksProjectB
 	}
 }
 
-func (h *handlers) worksPicture(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) worksPicture(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	about, err := h.Projects.FindReportOfPicture(ctx, in.ID, in.FileID)
 	if err != nil {
 		return nil, err

@@ -2,6 +2,8 @@
 // the order of the items.
 package slicex
 
+import "slices"
+
 // Map returns the result of convert for each item. It returns nil if there are no items.
 func Map[T, R any](items []T, convert func(T) R) []R {
 	if len(items) == 0 {
@@ -73,4 +75,12 @@ func GroupBy[T any, K comparable](items []T, keyOf func(T) K) map[K][]T {
 		groups[key] = append(groups[key], item)
 	}
 	return groups
+}
+
+// AppendNew appends the item unless the slice contains it.
+func AppendNew[S ~[]T, T comparable](items S, item T) S {
+	if slices.Contains(items, item) {
+		return items
+	}
+	return append(items, item)
 }

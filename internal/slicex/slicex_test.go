@@ -38,3 +38,9 @@ func TestAnEmptySliceIsNilAndAnEmptyMapIsNot(t *testing.T) {
 		t.Error("an empty map is nil")
 	}
 }
+
+func TestAppendNewSkipsAnItemThatIsThere(t *testing.T) {
+	if got := AppendNew(AppendNew([]string{"b"}, "a"), "b"); !reflect.DeepEqual(got, []string{"b", "a"}) {
+		t.Errorf("got %v", got)
+	}
+}

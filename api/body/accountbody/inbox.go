@@ -63,9 +63,7 @@ func (i Inbox) CheckOwner(ctx context.Context, caller model.Caller, param api.Pa
 }
 
 // MarkRead marks one of the caller's messages as read.
-func (i Inbox) MarkRead(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (i Inbox) MarkRead(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, i.Messages.MarkRead(ctx, api.Caller(ctx), in.ID)
 }
 

@@ -41,9 +41,7 @@ func (d SessionHandlers) List(ctx context.Context, _ *struct{}) (*api.Body[api.L
 }
 
 // Revoke ends one of the caller's sessions.
-func (d SessionHandlers) Revoke(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (d SessionHandlers) Revoke(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, d.Identity.Revoke(ctx, api.Caller(ctx), in.ID)
 }
 

@@ -181,21 +181,14 @@ type CaseFile struct {
 	MediaType string `json:"media_type" enum:"@media_type"`
 }
 
-// CasePaper is the request for a picture or the voice note of a case (诉求件).
-type CasePaper struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}
-
-// Show returns the requested picture or voice note of a case, if the caller may see it.
-func (p CasePaper) Show(ctx context.Context, of *model.Complaint, c *complaints.Service,
+// ShowFile returns the requested picture or voice note of a case, if the caller may see it.
+func ShowFile(ctx context.Context, p *api.FilePath, of *model.Complaint, c *complaints.Service,
 	f *files.Service) (*api.File, error) {
 	about, err := c.FileAbout(ctx, api.Caller(ctx), of, p.FileID)
 	if err != nil {
 		return nil, err
 	}
-	return p.Sized.Show(ctx, f, about, p.FileID)
+	return p.Show(ctx, f, about, p.FileID)
 }
 
 // AllowStep returns a route check that verifies, before the body is read, that the state of a case (诉求件) allows the

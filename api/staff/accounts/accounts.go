@@ -12,10 +12,6 @@ import (
 	"gongdi/service/support/identity"
 )
 
-type accountPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) registerAccounts(a *api.API) {
 	const tag = "账号"
 	api.Handle(a, staff.CreateRoute("/accounts", tag,
@@ -64,7 +60,7 @@ func (h *handlers) listAccounts(ctx context.Context, in *struct{ api.Page }) (*a
 }
 
 func (h *handlers) showAccount(ctx context.Context, account identity.Account,
-	_ *accountPath) (*api.Body[identity.Account], error) {
+	_ *api.IDPath) (*api.Body[identity.Account], error) {
 	return api.Answer(account), nil
 }
 
@@ -103,7 +99,7 @@ func (h *handlers) restoreAccount(ctx context.Context, in *staff.ReasonBody) (*a
 	return h.answerWithAccount(ctx, in.ID, h.Identity.RestoreStaff(ctx, api.Caller(ctx), in.ID, in.Body.Reason))
 }
 
-func (h *handlers) confirmAccount(ctx context.Context, in *accountPath) (*api.Body[identity.Account], error) {
+func (h *handlers) confirmAccount(ctx context.Context, in *api.IDPath) (*api.Body[identity.Account], error) {
 	return h.answerWithAccount(ctx, in.ID, h.Identity.ConfirmStaff(ctx, api.Caller(ctx), in.ID))
 }
 

@@ -44,10 +44,6 @@ func (h *handlers) answerRequest(ctx context.Context, in *struct {
 		in.Body.Answer)
 }
 
-func (h *handlers) requestPaper(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) requestPaper(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, h.Privacy.PapersOf(in.ID), in.FileID)
 }

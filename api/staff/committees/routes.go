@@ -66,14 +66,9 @@ func (h *handlers) onEstate(method, path, name string) api.RouteOn[*model.Estate
 	})
 }
 
-// EstatePath is the path parameter that identifies an estate (小区).
-type EstatePath struct {
-	ID string `path:"id"`
-}
-
 // BodyPath holds the path parameters that identify an estate's owners' committee or self-management group.
 type BodyPath struct {
-	EstatePath
+	api.IDPath
 	BodyID string `path:"body_id"`
 }
 
@@ -91,23 +86,23 @@ func (h *handlers) answerWithPage(ctx context.Context, e *model.Estate, err erro
 	return api.Answer(*p), nil
 }
 
-func (h *handlers) showPage(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
+func (h *handlers) showPage(ctx context.Context, e *model.Estate, _ *api.IDPath) (*page, error) {
 	return h.answerWithPage(ctx, e, nil)
 }
 
 func (h *handlers) formCommittee(ctx context.Context, e *model.Estate, in *struct {
-	EstatePath
+	api.IDPath
 	Body committees.FirstMeeting
 }) (*page, error) {
 	return h.answerWithPage(ctx, e, h.Committees.FormCommittee(ctx, api.Caller(ctx), e, in.Body))
 }
 
-func (h *handlers) seatNewcomers(ctx context.Context, e *model.Estate, _ *EstatePath) (*page, error) {
+func (h *handlers) seatNewcomers(ctx context.Context, e *model.Estate, _ *api.IDPath) (*page, error) {
 	return h.answerWithPage(ctx, e, h.Committees.SeatNewcomers(ctx, api.Caller(ctx), e))
 }
 
 func (h *handlers) correctPurpose(ctx context.Context, e *model.Estate, in *struct {
-	EstatePath
+	api.IDPath
 	MotionID string `path:"motion_id"`
 	Body     committees.PurposeCorrection
 }) (*page, error) {
@@ -115,7 +110,7 @@ func (h *handlers) correctPurpose(ctx context.Context, e *model.Estate, in *stru
 }
 
 func (h *handlers) recordStep(ctx context.Context, e *model.Estate, in *struct {
-	EstatePath
+	api.IDPath
 	Step committee.Step `path:"step" enum:"applied,prepared,posted"`
 	Body committees.StepEntry
 }) (*page, error) {
@@ -147,14 +142,14 @@ func (h *handlers) printFiling(ctx context.Context, e *model.Estate, in *BodyPat
 	})
 }
 
-func (h *handlers) printPreparers(ctx context.Context, e *model.Estate, _ *EstatePath) (*api.File, error) {
+func (h *handlers) printPreparers(ctx context.Context, e *model.Estate, _ *api.IDPath) (*api.File, error) {
 	return api.NewDownload(staff.PDFType, "preparers.pdf", func(w io.Writer) error {
 		return h.Committees.PrintPreparers(ctx, e, w)
 	})
 }
 
 func (h *handlers) showFile(ctx context.Context, e *model.Estate, in *struct {
-	EstatePath
+	api.IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	about, err := h.Committees.FindFoundingOfFile(ctx, e, in.FileID)

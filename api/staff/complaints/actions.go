@@ -49,7 +49,7 @@ func (h *handlers) listStreets(ctx context.Context, _ *struct{}) (*api.Body[api.
 }
 
 func (h *handlers) addMessage(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text  string   `json:"text" minLength:"1" maxLength:"2000"`
 		Files []string `json:"file_ids,omitempty" maxItems:"9"`
@@ -60,7 +60,7 @@ func (h *handlers) addMessage(ctx context.Context, in *struct {
 }
 
 func (h *handlers) transferCase(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Street string `json:"street_code" minLength:"1" maxLength:"12"`
 		Text   string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason for the transfer, which is shown to the resident"`
@@ -70,7 +70,7 @@ func (h *handlers) transferCase(ctx context.Context, in *struct {
 }
 
 type undoRequest struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"the reason for undoing the merge, withdrawing the answer or clearing the danger, which is shown to the resident"`
 	}
@@ -85,7 +85,7 @@ func (h *handlers) withdrawAnswer(ctx context.Context, in *undoRequest) (*api.Bo
 }
 
 func (h *handlers) splitCase(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text     string `json:"text" minLength:"1" maxLength:"2000" doc:"the second matter, which becomes the new case's text"`
 		Category string `json:"category" minLength:"1" maxLength:"40"`
@@ -95,7 +95,7 @@ func (h *handlers) splitCase(ctx context.Context, in *struct {
 }
 
 func (h *handlers) recordReply(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text       string   `json:"text" minLength:"1" maxLength:"2000"`
 		Department string   `json:"department,omitempty" maxLength:"32" doc:"the code of the department that replied; the lead department if omitted"`
@@ -107,7 +107,7 @@ func (h *handlers) recordReply(ctx context.Context, in *struct {
 }
 
 func (h *handlers) summarizeCase(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text string `json:"text" minLength:"1" maxLength:"50" doc:"the one-line summary of the case; the reporter can read it, but neighbours cannot"`
 	}
@@ -116,7 +116,7 @@ func (h *handlers) summarizeCase(ctx context.Context, in *struct {
 }
 
 func (h *handlers) recordCall(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Reached bool   `json:"reached" doc:"true records that the reporter was told, false that staff gave up trying; either value ends the task"`
 		Text    string `json:"text,omitempty" maxLength:"2000" doc:"a note on the call, visible only to staff"`
@@ -126,7 +126,7 @@ func (h *handlers) recordCall(ctx context.Context, in *struct {
 }
 
 func (h *handlers) printHandover(ctx context.Context, c *model.Complaint, in *struct {
-	CasePath
+	api.IDPath
 	Department string `query:"department" maxLength:"32" doc:"the code of the department to address; if omitted, each assigned department without an account or, if there is none, the lead"`
 }) (*api.File, error) {
 	return api.NewDownload("application/pdf", "handover-"+c.Number+".pdf", func(w io.Writer) error {

@@ -59,7 +59,7 @@ func (b *actBody) toAct(step complaint.Step) complaints.StepRequest {
 }
 
 type stepRequest struct {
-	CasePath
+	api.IDPath
 	Body *actBody
 }
 
@@ -70,7 +70,7 @@ func (h *handlers) takeStep(step complaint.Step) func(context.Context, *stepRequ
 }
 
 func (h *handlers) markDanger(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Danger model.Danger `json:"danger,omitempty" enum:"@danger" default:"injury"`
 		Text   string       `json:"text,omitempty" maxLength:"2000" doc:"a note, visible only to staff"`
@@ -102,7 +102,7 @@ func (h *handlers) assignAll(ctx context.Context, in *struct {
 }
 
 func (h *handlers) superviseCase(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000"`
 	}

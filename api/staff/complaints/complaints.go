@@ -33,11 +33,6 @@ func (h *handlers) onComplaint(r api.Route) api.RouteOn[*model.Complaint] {
 	return api.On(r, api.ByID(h.Complaints.FindForStaff))
 }
 
-// CasePath is the path parameter that identifies a case (诉求件).
-type CasePath struct {
-	ID string `path:"id"`
-}
-
 type openedCase struct {
 	casebody.OpenedCase
 	Channel    model.CaseChannel    `json:"channel" enum:"@complaint_channel"`
@@ -141,7 +136,8 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 	return api.Answer(body), nil
 }
 
-func (h *handlers) showComplaint(ctx context.Context, c *model.Complaint, _ *CasePath) (*api.Body[openedCase], error) {
+func (h *handlers) showComplaint(ctx context.Context, c *model.Complaint, _ *api.IDPath) (*api.Body[openedCase],
+	error) {
 	return h.openedCase(ctx, c)
 }
 
@@ -242,8 +238,8 @@ func (h *handlers) listAlerts(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *casebody.CasePaper) (*api.File, error) {
-	return in.Show(ctx, c, h.Complaints, h.Files)
+func (h *handlers) complaintFile(ctx context.Context, c *model.Complaint, in *api.FilePath) (*api.File, error) {
+	return casebody.ShowFile(ctx, in, c, h.Complaints, h.Files)
 }
 
 func (h *handlers) revealCase(ctx context.Context, c *model.Complaint,

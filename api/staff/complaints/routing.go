@@ -167,7 +167,7 @@ func (h *handlers) caseFiguresSheet(ctx context.Context, in *FiguresQuery) (*api
 }
 
 func (h *handlers) recordMediation(ctx context.Context, in *struct {
-	CasePath
+	api.IDPath
 	Body struct {
 		HeldOn    string                 `json:"held_on" format:"date"`
 		Place     string                 `json:"place" minLength:"1" maxLength:"100"`
@@ -202,12 +202,12 @@ func (h *handlers) recordMediation(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listMediations(ctx context.Context,
-	in *CasePath) (*api.Body[api.List[complaints.MediationSession]], error) {
+	in *api.IDPath) (*api.Body[api.List[complaints.MediationSession]], error) {
 	return api.AnswerAll(h.Complaints.ListMediations(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) followUp(ctx context.Context, found mediationWithCase, in *struct {
-	CasePath
+	api.IDPath
 	MediationID string `path:"mediation_id"`
 	Body        struct {
 		Kept bool   `json:"kept"`
@@ -218,7 +218,7 @@ func (h *handlers) followUp(ctx context.Context, found mediationWithCase, in *st
 }
 
 func (h *handlers) printAgreement(ctx context.Context, found mediationWithCase, in *struct {
-	CasePath
+	api.IDPath
 	MediationID string `path:"mediation_id"`
 }) (*api.File, error) {
 	return api.NewDownload("application/pdf", "mediation-"+in.MediationID+".pdf", func(w io.Writer) error {

@@ -68,11 +68,6 @@ type handlers struct {
 	kind corrections.Kind
 }
 
-// RecordPath is the path parameter that identifies the record to correct.
-type RecordPath struct {
-	ID string `path:"id"`
-}
-
 type correctableRecord struct {
 	Fields  []corrections.Field `json:"fields"`
 	Note    string              `json:"note,omitempty" doc:"a text that explains the effects of correcting the record"`
@@ -116,7 +111,7 @@ func (h handlers) findRecord(ctx context.Context, caller model.Caller, id string
 }
 
 func (h handlers) showRecord(ctx context.Context, r *corrections.Record,
-	_ *RecordPath) (*api.Body[correctableRecord], error) {
+	_ *api.IDPath) (*api.Body[correctableRecord], error) {
 	entries, err := h.Corrections.History(ctx, api.Caller(ctx), r)
 	if err != nil {
 		return nil, err
@@ -129,7 +124,7 @@ func (h handlers) showRecord(ctx context.Context, r *corrections.Record,
 }
 
 func (h handlers) correctRecord(ctx context.Context, in *struct {
-	RecordPath
+	api.IDPath
 	Body correctedValues
 }) (*api.Nothing, error) {
 	if !in.Body.Withdraw {
@@ -142,7 +137,7 @@ func (h handlers) correctRecord(ctx context.Context, in *struct {
 }
 
 func (h handlers) showRecordFile(ctx context.Context, r *corrections.Record, in *struct {
-	RecordPath
+	api.IDPath
 	FilePath
 }) (*api.File, error) {
 	entries, err := h.Corrections.History(ctx, api.Caller(ctx), r)

@@ -18,9 +18,8 @@ func (h *handlers) registerDenials(a *api.API) {
 	api.HandleOn(a, doubtbody.OnTarget(h.Doubts, list), h.listEntries)
 }
 
-func (h *handlers) listEntries(ctx context.Context, t *doubts.Target, _ *struct {
-	ID string `path:"id"`
-}) (*api.Body[api.List[doubts.EnteredAct]], error) {
+func (h *handlers) listEntries(ctx context.Context, t *doubts.Target,
+	_ *api.IDPath) (*api.Body[api.List[doubts.EnteredAct]], error) {
 	return api.AnswerAll(h.Doubts.ListEntered(ctx, t))
 }
 

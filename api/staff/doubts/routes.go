@@ -78,11 +78,7 @@ func (h *handlers) decide(ctx context.Context, d *doubts.Doubt, in *struct {
 	return &decisionAnswer{http.StatusOK, body}, nil
 }
 
-func (h *handlers) showScan(ctx context.Context, d *doubts.Doubt, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) showScan(ctx context.Context, d *doubts.Doubt, in *api.FilePath) (*api.File, error) {
 	about, err := h.Doubts.OpenScan(ctx, api.Caller(ctx), d, in.FileID)
 	if err != nil {
 		return nil, err

@@ -85,10 +85,6 @@ func (h *handlers) completeTask(ctx context.Context, in *struct {
 	return staff.AnswerWithEnding(h.Endings.CompleteTask(ctx, api.Caller(ctx), in.ID, in.TaskID, in.Body.Reason))
 }
 
-func (h *handlers) showPaper(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) showPaper(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, endings.Papers(in.ID), in.FileID)
 }

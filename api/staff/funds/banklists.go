@@ -123,7 +123,7 @@ func (h *handlers) loadBankList(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showBankList(ctx context.Context, bankList *model.BankList, in *struct {
-	IDPath
+	api.IDPath
 	api.Page
 }) (*api.Body[bankListBody], error) {
 	list, err := h.Bank.BankList(ctx, api.Caller(ctx), bankList, in.Offset(), in.PageSize)
@@ -203,7 +203,7 @@ func (h *handlers) searchBankCandidates(ctx context.Context, in *struct {
 }
 
 func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Rows []struct {
 			Sheet    string       `json:"sheet,omitempty" maxLength:"100" doc:"the name of the worksheet; required if several worksheets have a row with this number"`

@@ -42,7 +42,7 @@ func (h *handlers) describeVouchers(ctx context.Context, bodies []voucherBody, v
 // version that identifies the warnings the checker saw. If the voucher now has warnings and they differ from those, it
 // returns funds.ErrVoucherChanged. Nothing else needs comparing, because a voucher's amount and purpose cannot change.
 func (h *handlers) checkVoucher(ctx context.Context, v *model.Voucher, in *struct {
-	IDPath
+	api.IDPath
 	Version string `query:"version" pattern:"^[0-9a-f]{8}$" doc:"the voucher's version as the client read it; the request is refused if the voucher now has other warnings"`
 }) (*api.Body[voucherBody], error) {
 	if in.Version != "" && v.Stage == model.VoucherEntered {

@@ -28,7 +28,7 @@ func (h *handlers) registerCollectionHomes(a *api.API) {
 
 // AskedHomesQuery holds the parameters that filter the homes of a collection (筹资).
 type AskedHomesQuery struct {
-	IDPath
+	api.IDPath
 	staff.DoorQuery
 	Building   string `query:"building" maxLength:"100" doc:"returns only the homes of the building with this label"`
 	PropertyID string `query:"property_id" maxLength:"64"`
@@ -84,7 +84,7 @@ func (h *handlers) writeSlips(ctx context.Context, c *model.Collection, in *Aske
 }
 
 func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *struct {
-	IDPath
+	api.IDPath
 	PropertyID string `path:"property_id"`
 	Body       struct {
 		Asked  quantity.Fen `json:"asked_fen" minimum:"0" maximum:"10000000000" doc:"the amount to ask of the home, in fen; 0 exempts the home"`
@@ -96,7 +96,7 @@ func (h *handlers) correctAmount(ctx context.Context, c *model.Collection, in *s
 }
 
 func (h *handlers) reviewAreas(ctx context.Context, c *model.Collection, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Decision string                `json:"decision" enum:"@area_review"`
 		Homes    []collection.HomeArea `json:"homes" minItems:"1" maxItems:"200" doc:"the homes to decide on, with the values that the client read in area_changes"`

@@ -23,12 +23,12 @@ func (h *handlers) registerCollections(a *api.API) {
 		h.showCollection)
 	api.HandleOn(a, h.onCollection(staff.PutRoute, "", "replace a draft"), h.editCollection)
 	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
-	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *IDPath) (*struct{}, error) {
+	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *api.IDPath) (*struct{}, error) {
 		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish",
 		"publish a collection: freeze the amounts and notify the owners"),
-		func(ctx context.Context, c *model.Collection, _ *IDPath) (*collectionAnswer, error) {
+		func(ctx context.Context, c *model.Collection, _ *api.IDPath) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen, h.Collections.PublishCollection(ctx, api.Caller(ctx), c))
 		})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/close", "close a collection; the remaining money is to be refunded"),
@@ -51,7 +51,7 @@ func (h *handlers) registerCollections(a *api.API) {
 }
 
 func (h *handlers) extendCollection(ctx context.Context, c *model.Collection, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		DueOn  quantity.Date `json:"due_on" format:"date"`
 		Reason string        `json:"reason" minLength:"1" maxLength:"200"`
@@ -101,7 +101,7 @@ func (h *handlers) createCollection(ctx context.Context,
 }
 
 func (h *handlers) editCollection(ctx context.Context, c *model.Collection, in *struct {
-	IDPath
+	api.IDPath
 	Body collectionRequest
 }) (*collectionAnswer, error) {
 	return answerWithStage(c, model.CollectionDraft,
@@ -143,7 +143,7 @@ type collectionBuilding struct {
 }
 
 func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
-	_ *IDPath) (*api.Body[collectionDetail], error) {
+	_ *api.IDPath) (*api.Body[collectionDetail], error) {
 	v, err := h.Collections.ViewCollection(ctx, c)
 	if err != nil {
 		return nil, err

@@ -40,7 +40,7 @@ func answerWithFile[T any](mediaType, name string, write func(io.Writer, T) erro
 	return api.NewDownload(mediaType, name, func(w io.Writer) error { return write(w, of) })
 }
 
-func (h *handlers) writeCertificate(ctx context.Context, pledge *model.Pledge, in *IDPath) (*api.File, error) {
+func (h *handlers) writeCertificate(ctx context.Context, pledge *model.Pledge, in *api.IDPath) (*api.File, error) {
 	all, err := h.Funds.Certificate(ctx, api.Caller(ctx), pledge)
 	return answerWithFile(staff.PDFType, "certificate-"+in.ID+".pdf", document.WriteCertificates, all, err)
 }

@@ -132,18 +132,13 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	return answerWithPledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
 }
 
-// IDPath is the path parameter {id}. It identifies a pledge, and is also used for other objects, such as vouchers.
-type IDPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
-	_ *IDPath) (*api.Body[fundbody.PledgeBody], error) {
+	_ *api.IDPath) (*api.Body[fundbody.PledgeBody], error) {
 	return fundbody.AnswerWithPledge(h.Funds.ReadStanding(ctx, pledge))
 }
 
 func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
-	IDPath
+	api.IDPath
 	Body *struct {
 		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the money is due"`
 	}
@@ -156,12 +151,12 @@ func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *IDPath) (*api.Body[fundbody.PledgeBody], error) {
+	_ *api.IDPath) (*api.Body[fundbody.PledgeBody], error) {
 	return fundbody.AnswerWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Ground model.FiscalGround `json:"ground" enum:"@fiscal_ground"`
 	}
@@ -186,7 +181,7 @@ func (h *handlers) listBalances(ctx context.Context, in *struct {
 	return api.AnswerPage(h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize))
 }
 
-func (h *handlers) showBalance(ctx context.Context, in *IDPath) (*api.Body[balanceBody], error) {
+func (h *handlers) showBalance(ctx context.Context, in *api.IDPath) (*api.Body[balanceBody], error) {
 	b, err := h.Funds.BalanceOf(ctx, in.ID)
 	if err != nil || b == nil {
 		return api.Answer(balanceBody{}), err
@@ -195,7 +190,7 @@ func (h *handlers) showBalance(ctx context.Context, in *IDPath) (*api.Body[balan
 }
 
 func (h *handlers) recordBalance(ctx context.Context, code string, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Balance quantity.Fen  `json:"balance_fen" minimum:"0" maximum:"1000000000000"`
 		AsOf    quantity.Date `json:"as_of" format:"date"`

@@ -90,7 +90,7 @@ func answerWithVoucher(v *model.Voucher, err error) (*api.Body[voucherBody], err
 }
 
 type entryRequest struct {
-	IDPath
+	api.IDPath
 	Body struct{ funds.Entry }
 }
 
@@ -152,7 +152,7 @@ func answerWithWarnings(v *model.Voucher, warnings []funds.ExpenseWarning, err e
 }
 
 func (h *handlers) showVoucher(ctx context.Context, voucher *model.Voucher,
-	_ *IDPath) (*api.Body[voucherBody], error) {
+	_ *api.IDPath) (*api.Body[voucherBody], error) {
 	bodies := []voucherBody{voucherOf(*voucher)}
 	err := h.describeVouchers(ctx, bodies, []model.Voucher{*voucher})
 	return api.Answer(bodies[0]), err
@@ -165,7 +165,7 @@ func (h *handlers) voucherFile(ctx context.Context, in *struct {
 	return api.ShowFile(h.Files.Content(ctx, funds.FilesOf(in.ID), in.FileID))
 }
 
-func (h *handlers) listVouchers(ctx context.Context, in *IDPath) (*api.Body[api.List[voucherBody]], error) {
+func (h *handlers) listVouchers(ctx context.Context, in *api.IDPath) (*api.Body[api.List[voucherBody]], error) {
 	rows, err := h.Funds.VouchersOf(ctx, in.ID)
 	if err != nil {
 		return nil, err

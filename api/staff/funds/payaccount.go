@@ -104,7 +104,7 @@ func (h *handlers) namePayAccount(ctx context.Context, in *struct {
 }
 
 func (h *handlers) confirmPayAccount(ctx context.Context, change *model.PayAccountChange,
-	_ *IDPath) (*api.Body[remindedBody], error) {
+	_ *api.IDPath) (*api.Body[remindedBody], error) {
 	n, err := h.Funds.ConfirmPayAccount(ctx, api.Caller(ctx), change)
 	return api.Answer(remindedBody{Reminded: n.Pledges, Households: n.Homes}), err
 }

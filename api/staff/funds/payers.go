@@ -20,7 +20,7 @@ func (h *handlers) registerPayers(a *api.API) {
 		h.changePayer(funds.KindVoucherPayer))
 }
 
-func (h *handlers) listPayers(ctx context.Context, in *IDPath) (*api.Body[api.List[funds.PossiblePayer]], error) {
+func (h *handlers) listPayers(ctx context.Context, in *api.IDPath) (*api.Body[api.List[funds.PossiblePayer]], error) {
 	return api.AnswerAll(h.Funds.ListPossiblePayers(ctx, in.ID))
 }
 

@@ -17,12 +17,12 @@ func (h *handlers) registerRaises(a *api.API) {
 		model.EnterFunds), api.ByID(h.Funds.HomeArea)), h.enterRaise)
 	const one = "/fund-raises/{id}"
 	api.HandleOn(a, h.onRaise(staff.GetRoute(one, fundsTag, "a payment that refills a maintenance fund", model.ReadFunds)),
-		func(ctx context.Context, raise *model.FundRaise, _ *IDPath) (*api.Body[RaiseBody], error) {
+		func(ctx context.Context, raise *model.FundRaise, _ *api.IDPath) (*api.Body[RaiseBody], error) {
 			return answerWithRaise(raise, nil)
 		})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/check", fundsTag,
 		"book a refill that another person entered to the home's maintenance fund",
-		model.CheckFunds)), func(ctx context.Context, in *IDPath) (*api.Body[RaiseBody], error) {
+		model.CheckFunds)), func(ctx context.Context, in *api.IDPath) (*api.Body[RaiseBody], error) {
 		return answerWithRaise(h.Funds.CheckRaise(ctx, api.Caller(ctx), in.ID))
 	})
 	api.Handle(a, h.onRaise(staff.PostRoute(one+"/reject", fundsTag, "reject a refill that does not match its paper",
@@ -78,7 +78,7 @@ func answerWithRaise(r *model.FundRaise, err error) (*api.Body[RaiseBody], error
 }
 
 func (h *handlers) enterRaise(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Amount    quantity.Fen  `json:"amount_fen" minimum:"1" maximum:"1000000000000"`
 		OnDate    quantity.Date `json:"received_on" format:"date" doc:"the date on which the money was received"`

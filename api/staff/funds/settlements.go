@@ -121,7 +121,7 @@ type withdrawalBody struct {
 }
 
 func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
-	_ *IDPath) (*api.Body[settlementsBody], error) {
+	_ *api.IDPath) (*api.Body[settlementsBody], error) {
 	found, err := h.Settlements.ListSettlements(ctx, plan.ID)
 	if err != nil {
 		return nil, err
@@ -146,14 +146,14 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 }
 
 func (h *handlers) previewSettlement(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Unpaid int64 `query:"unpaid_fen" minimum:"0" maximum:"1000000000000"`
 }) (*api.Body[settlementBody], error) {
 	return answerWithSettlement(h.Settlements.PreviewSettlement(ctx, in.ID, quantity.Fen(in.Unpaid)))
 }
 
 func (h *handlers) proposeSettlement(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Reason string       `json:"reason" minLength:"1" maxLength:"500" doc:"the reason for the settlement, which is shown to the homes"`
 		Unpaid quantity.Fen `json:"unpaid_fen,omitempty" minimum:"0" maximum:"1000000000000" doc:"the total of the bills that are still to be paid"`
@@ -188,7 +188,7 @@ func (h *handlers) printSettlement(ctx context.Context, row *model.LiftSettlemen
 }
 
 func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		fundbody.TopUpBody
 		SignedOn quantity.Date `json:"signed_on" format:"date"`
@@ -201,7 +201,7 @@ func (h *handlers) enterTopUp(ctx context.Context, pledge *model.Pledge, in *str
 }
 
 func (h *handlers) declineTopUp(ctx context.Context, pledge *model.Pledge, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		fundbody.TopUpBody
 		SignedOn quantity.Date `json:"signed_on" format:"date" doc:"the date on which the home answered"`
@@ -218,7 +218,7 @@ func (h *handlers) revokeTopUp(ctx context.Context, pledge *model.Pledge, in *st
 }
 
 func (h *handlers) showTopUpFile(ctx context.Context, pledge *model.Pledge, in *struct {
-	IDPath
+	api.IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	p, err := h.Funds.ReadStanding(ctx, pledge)

@@ -21,7 +21,7 @@ func (h *handlers) registerJoining(a *api.API) {
 }
 
 func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
-	LiftPath
+	api.IDPath
 	PropertyIDs []string `query:"property_ids" maxItems:"200" doc:"the ids of the homes that would join; they must not yet take part in the lift"`
 	Price       int64    `query:"price_fen" minimum:"0" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan"`
 }) (*api.Body[api.List[lifts.JoiningEffect]], error) {
@@ -30,14 +30,14 @@ func (h *handlers) buyIn(ctx context.Context, plan *model.LiftPlan, in *struct {
 }
 
 func (h *handlers) join(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body lifts.Newcomers
 }) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.Join(ctx, api.Caller(ctx), in.ID, in.Body)
 	return h.officeLift(ctx, p, err)
 }
 
-func (h *handlers) cancelJoining(ctx context.Context, in *LiftPath) (*api.Body[OfficeLiftBody], error) {
+func (h *handlers) cancelJoining(ctx context.Context, in *api.IDPath) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.CancelJoining(ctx, api.Caller(ctx), in.ID)
 	return h.officeLift(ctx, p, err)
 }

@@ -57,7 +57,7 @@ type liftMoneyBody struct {
 	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the homes should pay" example:"2027-01-20"`
 }
 
-func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[liftPageBody], error) {
+func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.Body[liftPageBody], error) {
 	w, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err

@@ -25,7 +25,7 @@ func (h *handlers) liftPapers(a *api.API) {
 		{"signatures.pdf", document.LiftSignatures}} {
 		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+sheet.path, tag,
 			"a lift plan's paper to print and sign, A4", model.ReadLifts)),
-			func(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.File, error) {
+			func(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.File, error) {
 				state, err := h.Lifts.StateOf(ctx, p, 0)
 				if err != nil {
 					return nil, err
@@ -43,7 +43,7 @@ func (h *handlers) liftPapers(a *api.API) {
 	} {
 		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+table.path, tag, table.name, model.ReadLifts)),
 			func(ctx context.Context, p *model.LiftPlan, in *struct {
-				LiftPath
+				api.IDPath
 				Version int `query:"version" minimum:"0" maximum:"100000" doc:"the number of an earlier version of the plan; the current version if omitted"`
 			}) (*api.File, error) {
 				state, err := h.Lifts.StateOf(ctx, p, in.Version)

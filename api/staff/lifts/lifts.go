@@ -35,7 +35,7 @@ func (h *handlers) registerLifts(a *api.API) {
 		model.PlanLifts)), h.withdrawLift)
 	api.Handle(a, h.onLift(staff.DeleteRoute("/lift-plans/{id}/withdrawal", tag,
 		"discard a withdrawal that waits for a second person", model.PlanLifts)),
-		func(ctx context.Context, in *LiftPath) (*api.Nothing, error) {
+		func(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
 		})
 	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}/motion", tag,
@@ -64,11 +64,6 @@ func (h *handlers) registerLifts(a *api.API) {
 // onLift extends the route with a loader for the lift plan in the path, which must be in the caller's area.
 func (h *handlers) onLift(r api.Route) api.RouteOn[*model.LiftPlan] {
 	return api.On(r, api.ByID(h.Lifts.PlanOf))
-}
-
-// LiftPath is the path parameter that identifies a lift plan.
-type LiftPath struct {
-	ID string `path:"id"`
 }
 
 type liftPlanRequest struct {
@@ -133,7 +128,7 @@ func (h *handlers) listLifts(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struct {
-	LiftPath
+	api.IDPath
 	Version int `query:"version" minimum:"0" maximum:"100000" doc:"the number of an earlier version to return; defaults to the current version"`
 }) (*api.Body[OfficeLiftBody], error) {
 	p, err := h.Lifts.Read(ctx, plan, in.Version)
@@ -141,7 +136,7 @@ func (h *handlers) showLift(ctx context.Context, plan *model.LiftPlan, in *struc
 }
 
 func (h *handlers) showDrawing(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	return api.ShowFile(h.Files.Content(ctx, lifts.DrawingsOf(in.ID), in.FileID))
@@ -185,7 +180,7 @@ func (h *handlers) officeLiftIn(ctx context.Context, p *lifts.Plan,
 }
 
 func (h *handlers) confirmLiftRevision(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body *struct {
 		Seen time.Time `json:"proposed_at,omitempty" doc:"the proposed_at of the revision that the caller read; the request is rejected if the pending revision is a different one"`
 	}
@@ -197,12 +192,12 @@ func (h *handlers) confirmLiftRevision(ctx context.Context, in *struct {
 	return liftPlan(h.Lifts.ConfirmRevision(ctx, api.Caller(ctx), in.ID, seen))
 }
 
-func (h *handlers) dropLiftRevision(ctx context.Context, in *LiftPath) (*api.Nothing, error) {
+func (h *handlers) dropLiftRevision(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Lifts.DropRevision(ctx, api.Caller(ctx), in.ID)
 }
 
 func (h *handlers) reviseLift(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body struct {
 		liftbody.LiftTermsBody
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
@@ -222,7 +217,7 @@ func (h *handlers) withdrawLift(ctx context.Context, in *staff.ReasonBody) (*api
 }
 
 func (h *handlers) linkMotion(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body struct {
 		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"the id of a special motion (特别事项) with the subject lift, for the plan's stairwell, building or estate"`
 	}
@@ -231,7 +226,7 @@ func (h *handlers) linkMotion(ctx context.Context, in *struct {
 }
 
 func (h *handlers) hearLift(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body struct {
 		PropertyID string        `json:"property_id,omitempty" maxLength:"64" doc:"the id of the neighbour's home, which must be in the plan's estate"`
 		Text       string        `json:"text" minLength:"1" maxLength:"2000"`

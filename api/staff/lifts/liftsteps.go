@@ -29,7 +29,7 @@ func (h *handlers) liftStep(ctx context.Context, caller model.Caller, param api.
 }
 
 func (h *handlers) walkStep(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Step string `path:"step" enum:"@lift_step"`
 	Body struct {
 		BegunOn quantity.Date `json:"begun_on,omitempty" format:"date"`
@@ -46,7 +46,7 @@ func (h *handlers) walkStep(ctx context.Context, in *struct {
 }
 
 func (h *handlers) stepFile(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Step   string `path:"step" enum:"@lift_step"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {

@@ -76,8 +76,6 @@ func (h *handlers) setPreset(ctx context.Context, id string, in presetRequest) (
 	return api.Answer(newPresetBody(*p)), nil
 }
 
-func (h *handlers) dropPreset(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Nothing, error) {
+func (h *handlers) dropPreset(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Lifts.DropPreset(ctx, api.Caller(ctx), in.ID)
 }

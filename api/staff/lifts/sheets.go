@@ -24,7 +24,7 @@ func (h *handlers) registerSheets(a *api.API) {
 
 // LiftSheetPath holds the path parameters that identify a signed paper agreement or consent of a lift plan.
 type LiftSheetPath struct {
-	LiftPath
+	api.IDPath
 	SheetID string `path:"sheet_id" doc:"the id of the sheet; for a paper that was entered for one home, the id of its signature"`
 }
 
@@ -64,7 +64,7 @@ func newLiftSheetBody(s lifts.Sheet) liftSheetBody {
 }
 
 func (h *handlers) enterSheet(ctx context.Context, in *struct {
-	LiftPath
+	api.IDPath
 	Body LiftSheetEntry
 }) (*api.Body[liftSheetBody], error) {
 	homes := make([]lifts.Declaration, len(in.Body.Homes))

@@ -29,7 +29,7 @@ type liftWayBody struct {
 	PaidWithoutWorks bool `json:"paid_without_works" doc:"true if at least half of the cost has been spent, neither a step nor a settlement shows any construction, and the plan is not withdrawn" example:"false"`
 }
 
-func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *LiftPath) (*api.Body[liftWayBody], error) {
+func (h *handlers) showWay(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.Body[liftWayBody], error) {
 	w, err := h.Reporting.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err

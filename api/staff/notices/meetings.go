@@ -75,7 +75,7 @@ func (h *handlers) listMeetings(ctx context.Context,
 }
 
 func (h *handlers) showMeeting(ctx context.Context, meeting *model.Meeting,
-	_ *IDPath) (*api.Body[officeMeeting], error) {
+	_ *api.IDPath) (*api.Body[officeMeeting], error) {
 	return h.officeMeeting(ctx, meeting)
 }
 
@@ -88,14 +88,14 @@ func (h *handlers) cancelMeeting(ctx context.Context, in *staff.ReasonBody) (*ap
 }
 
 func (h *handlers) listAttendance(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	api.Page
 }) (*api.Body[api.List[notices.AttendeeView]], error) {
 	return api.AnswerPage(h.Notices.AttendanceOf(ctx, in.ID, notices.Listing{Offset: in.Offset(), Limit: in.PageSize}))
 }
 
 func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Attendees []notices.Signature `json:"attendees" minItems:"1" maxItems:"200"`
 		Files     []string            `json:"file_ids,omitempty" maxItems:"9" doc:"the file ids of scans of the paper sign-in sheets"`
@@ -105,14 +105,14 @@ func (h *handlers) noteAttendance(ctx context.Context, meeting *model.Meeting, i
 }
 
 func (h *handlers) meetingFile(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	return api.ShowFile(h.Files.Content(ctx, notices.AttendancePapers(in.ID), in.FileID))
 }
 
 func (h *handlers) writeMinutes(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body notices.Minutes
 }) (*api.Body[noticebody.NoticeBody], error) {
 	return h.answerWithNotice(ctx)(h.Notices.WriteMinutes(ctx, api.Caller(ctx), in.ID, in.Body))

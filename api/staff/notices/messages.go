@@ -77,7 +77,7 @@ func (h *handlers) deadLetters(ctx context.Context, in *struct{ api.Page }) (*ap
 	})
 }
 
-func (h *handlers) resendMessage(ctx context.Context, in *IDPath) (*api.Nothing, error) {
+func (h *handlers) resendMessage(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Messages.Resend(ctx, api.Caller(ctx), in.ID)
 }
 

@@ -69,7 +69,7 @@ func (h *handlers) writeNotice(ctx context.Context,
 }
 
 func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body noticeDraft
 }) (*api.Body[noticebody.NoticeBody], error) {
 	draft, err := in.Body.toDraft()
@@ -79,7 +79,7 @@ func (h *handlers) rewriteNotice(ctx context.Context, in *struct {
 	return h.answerWithNotice(ctx)(h.Notices.Rewrite(ctx, api.Caller(ctx), in.ID, draft))
 }
 
-func (h *handlers) discardNotice(ctx context.Context, in *IDPath) (*api.Nothing, error) {
+func (h *handlers) discardNotice(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Notices.Discard(ctx, api.Caller(ctx), in.ID)
 }
 
@@ -130,7 +130,7 @@ type proposedBody struct {
 	Until *time.Time `json:"until,omitempty"`
 }
 
-func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *IDPath) (*api.Body[officeNotice], error) {
+func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.Body[officeNotice], error) {
 	reach, err := h.Notices.ReachOf(ctx, api.Caller(ctx), n)
 	if err != nil {
 		return nil, err
@@ -183,7 +183,7 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 }
 
 func (h *handlers) noticeFile(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

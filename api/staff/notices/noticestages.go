@@ -24,12 +24,12 @@ func (h *handlers) noticeStages(a *api.API) {
 		"withdraw a notice, with a reason", model.WriteNotices)), h.withdrawNotice)
 }
 
-func (h *handlers) reviewNotice(ctx context.Context, in *IDPath) (*api.Body[noticebody.NoticeBody], error) {
+func (h *handlers) reviewNotice(ctx context.Context, in *api.IDPath) (*api.Body[noticebody.NoticeBody], error) {
 	return h.answerWithNotice(ctx)(h.Notices.Review(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) publishNotice(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body *struct {
 		At *time.Time `json:"publish_at,omitempty"`
 	}
@@ -42,7 +42,7 @@ func (h *handlers) publishNotice(ctx context.Context, in *struct {
 }
 
 func (h *handlers) reviseNotice(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body notices.Revision
 }) (*api.Body[noticebody.NoticeBody], error) {
 	return h.answerWithNotice(ctx)(h.Notices.Revise(ctx, api.Caller(ctx), in.ID, in.Body))

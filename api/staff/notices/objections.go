@@ -31,13 +31,13 @@ func (h *handlers) openObjections(ctx context.Context,
 }
 
 func (h *handlers) listObjections(ctx context.Context,
-	in *IDPath) (*api.Body[api.List[noticebody.ObjectionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[noticebody.ObjectionBody]], error) {
 	rows, err := h.Notices.ObjectionsTo(ctx, in.ID, "")
 	return api.ConvertAll(rows, err, noticebody.Objection)
 }
 
 func (h *handlers) enterObjection(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body notices.PaperObjection
 }) (*api.Body[noticebody.ObjectionBody], error) {
 	b := in.Body
@@ -50,7 +50,7 @@ func (h *handlers) enterObjection(ctx context.Context, in *struct {
 }
 
 func (h *handlers) moveObjection(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	ObjectionID string `path:"objection_id"`
 	Body        struct {
 		Status model.ObjectionStatus `json:"status" enum:"accepted,negotiating,mediating,settled,unsettled,withdrawn"`

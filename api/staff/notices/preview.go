@@ -25,7 +25,7 @@ func (h *handlers) registerPreview(a *api.API) {
 		model.ReadNotices), h.checkText)
 }
 
-func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *IDPath) (*api.File, error) {
+func (h *handlers) previewNotice(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.File, error) {
 	text, err := h.Notices.PreviewText(ctx, n)
 	if err != nil {
 		return nil, err
@@ -46,7 +46,7 @@ func (h *handlers) completeForPrint(ctx context.Context, n *model.Notice, text *
 
 var errResultIsPDF = fault.New(fault.Conflict, "result_not_editable", "表决结果按封存的数字生成，只提供 PDF")
 
-func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *IDPath) (*api.File, error) {
+func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.File, error) {
 	read := h.Notices.DoorText
 	if n.Stage == model.NoticeDraft {
 		read = h.Notices.PreviewText

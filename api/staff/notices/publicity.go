@@ -53,7 +53,7 @@ func newPostingBody(p notices.PostingView) postingBody {
 }
 
 func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Place    string   `json:"place" minLength:"1" maxLength:"100"`
 		PostedOn string   `json:"posted_on" format:"date"`
@@ -69,7 +69,7 @@ func (h *handlers) postNotice(ctx context.Context, notice *model.Notice, in *str
 	return api.Convert(p, err, newPostingBody)
 }
 
-func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *IDPath) (*api.File, error) {
+func (h *handlers) publicityStatement(ctx context.Context, notice *model.Notice, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "publicity-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Notices.Statement(ctx, api.Caller(ctx), notice, w)
 	})

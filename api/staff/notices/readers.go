@@ -20,7 +20,7 @@ func (h *handlers) registerReaders(a *api.API) {
 }
 
 func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	api.Page
 	Missing  bool   `query:"missing" doc:"if true, returns only the households that have neither read the notice nor been told in person"`
 	Building string `query:"building" maxLength:"64"`
@@ -34,7 +34,7 @@ func (h *handlers) listReaders(ctx context.Context, notice *model.Notice, in *st
 }
 
 func (h *handlers) recordToldInPerson(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	Body struct {
 		Homes []string `json:"property_ids" minItems:"1" maxItems:"200"`
 	}
@@ -43,6 +43,6 @@ func (h *handlers) recordToldInPerson(ctx context.Context, notice *model.Notice,
 }
 
 func (h *handlers) listUnitReach(ctx context.Context, notice *model.Notice,
-	_ *IDPath) (*api.Body[api.List[notices.UnitReach]], error) {
+	_ *api.IDPath) (*api.Body[api.List[notices.UnitReach]], error) {
 	return api.AnswerAll(h.Notices.ReachByUnit(ctx, api.Caller(ctx), notice))
 }

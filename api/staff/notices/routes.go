@@ -26,11 +26,6 @@ func Register(a *api.API, s app.Services) {
 	h.registerDoorCodes(a)
 }
 
-// IDPath is the path parameter that identifies a notice, a meeting, a message or a moderation check (内容审核).
-type IDPath struct {
-	ID string `path:"id"`
-}
-
 // onNotice extends the route with a loader for the notice in the path, which must be in the caller's area. A route with
 // the right ReadNotices also accepts a street's notice that reaches that area, unless it is a draft.
 func (h *handlers) onNotice(r api.Route) api.RouteOn[*model.Notice] {

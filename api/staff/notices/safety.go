@@ -55,11 +55,11 @@ func (h *handlers) listChecks(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *IDPath) (*api.File, error) {
+func (h *handlers) checkedPicture(ctx context.Context, check *model.SafetyCheck, _ *api.IDPath) (*api.File, error) {
 	return api.ShowFile(h.Safety.PictureOf(ctx, check))
 }
 
-func (h *handlers) passContent(ctx context.Context, in *IDPath) (*api.Nothing, error) {
+func (h *handlers) passContent(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Safety.Pass(ctx, api.Caller(ctx), in.ID)
 }
 

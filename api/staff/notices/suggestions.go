@@ -23,13 +23,13 @@ func (h *handlers) registerSuggestions(a *api.API) {
 }
 
 func (h *handlers) listSuggestions(ctx context.Context,
-	in *IDPath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[noticebody.SuggestionBody]], error) {
 	rows, err := h.Notices.SuggestionsOn(ctx, in.ID, "")
 	return api.ConvertAll(rows, err, noticebody.Suggestion(api.Caller(ctx)))
 }
 
 func (h *handlers) answerSuggestion(ctx context.Context, notice *model.Notice, in *struct {
-	IDPath
+	api.IDPath
 	SuggestionID string `path:"suggestion_id"`
 	Body         struct {
 		Status model.SuggestionStatus `json:"status" enum:"adopted,not_adopted"`

@@ -103,9 +103,7 @@ func (h *handlers) listCandidates(ctx context.Context, in *struct {
 	return api.ConvertPage(rows, total, err, newCandidateBody)
 }
 
-func (h *handlers) showEligibility(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[candidateBody], error) {
+func (h *handlers) showEligibility(ctx context.Context, in *api.IDPath) (*api.Body[candidateBody], error) {
 	answer, err := answerWithCandidate(h.Projects.EligibilityOf(ctx, in.ID))
 	if err != nil {
 		return nil, err

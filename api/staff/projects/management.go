@@ -126,12 +126,12 @@ func answerWithManagement(k *projects.Management, err error) (*api.Body[estateMa
 	return api.Answer(b), nil
 }
 
-func (h *handlers) showManagement(ctx context.Context, in *ProjectPath) (*api.Body[estateManagementBody], error) {
+func (h *handlers) showManagement(ctx context.Context, in *api.IDPath) (*api.Body[estateManagementBody], error) {
 	return answerWithManagement(h.Projects.ReadManagement(ctx, in.ID))
 }
 
 func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		ManagementTerms
 		Files []string `json:"file_ids,omitempty" maxItems:"20"`
@@ -153,14 +153,14 @@ func (h *handlers) settleManagement(ctx context.Context, estate *model.Estate, i
 }
 
 func (h *handlers) managementFile(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	FileID string `path:"file_id"`
 }) (*api.File, error) {
 	return api.ShowFile(h.Files.Content(ctx, projects.ManagementPapers(in.ID), in.FileID))
 }
 
 func (h *handlers) setUpBody(ctx context.Context, estate *model.Estate, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Kind       model.BodyKind `json:"kind" enum:"@body_kind"`
 		Name       string         `json:"name" minLength:"1" maxLength:"100"`
@@ -182,11 +182,11 @@ func (h *handlers) setUpBody(ctx context.Context, estate *model.Estate, in *stru
 	if err != nil {
 		return nil, err
 	}
-	return h.showManagement(ctx, &in.ProjectPath)
+	return h.showManagement(ctx, &in.IDPath)
 }
 
 func (h *handlers) endBody(ctx context.Context, estate *model.Estate, in *struct {
-	ProjectPath
+	api.IDPath
 	BodyID string `path:"body_id"`
 	Body   struct {
 		On     quantity.Date `json:"on" format:"date"`
@@ -196,11 +196,11 @@ func (h *handlers) endBody(ctx context.Context, estate *model.Estate, in *struct
 	if err := h.Committees.EndBody(ctx, api.Caller(ctx), estate, in.BodyID, in.Body.On, in.Body.Reason); err != nil {
 		return nil, err
 	}
-	return h.showManagement(ctx, &in.ProjectPath)
+	return h.showManagement(ctx, &in.IDPath)
 }
 
 func (h *handlers) bodyFile(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	BodyID string `path:"body_id"`
 	FileID string `path:"file_id"`
 }) (*api.File, error) {

@@ -70,7 +70,7 @@ func worksReport(r projects.ProgressReport) projectbody.ReportBody {
 }
 
 func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		On        quantity.Date `json:"on" format:"date"`
 		WorksDone int           `json:"works_done_bp" minimum:"0" maximum:"10000"`
@@ -94,14 +94,14 @@ func (h *handlers) reportProject(ctx context.Context, p *model.Project, in *stru
 
 func (h *handlers) listWorksReports(ctx context.Context, in *struct {
 	api.Page
-	ProjectPath
+	api.IDPath
 }) (*api.Body[api.List[projectbody.ReportBody]], error) {
 	rows, total, err := h.Projects.Reports(ctx, in.ID, in.Offset(), in.PageSize)
 	return api.ConvertPage(rows, total, err, worksReport)
 }
 
 func (h *handlers) worksReportPicture(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	ReportID string `path:"report_id"`
 	FileID   string `path:"file_id"`
 	api.Sized
@@ -136,7 +136,7 @@ func answerWithProblem(q *model.ProjectProblem, err error) (*api.Body[problemBod
 }
 
 func (h *handlers) raiseProblem(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Text  string        `json:"text" minLength:"1" maxLength:"2000"`
 		Owner string        `json:"owner" minLength:"1" maxLength:"100" doc:"the organisation that is responsible for rectifying the problem"`
@@ -150,14 +150,14 @@ func (h *handlers) raiseProblem(ctx context.Context, p *model.Project, in *struc
 
 func (h *handlers) listProblems(ctx context.Context, in *struct {
 	api.Page
-	ProjectPath
+	api.IDPath
 }) (*api.Body[api.List[problemBody]], error) {
 	rows, total, err := h.Projects.Problems(ctx, in.ID, in.Offset(), in.PageSize)
 	return api.ConvertPage(rows, total, err, problemOf)
 }
 
 func (h *handlers) closeProblem(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	ProblemID string `path:"problem_id"`
 	Body      struct {
 		Text string `json:"text" minLength:"1" maxLength:"2000" doc:"what was done to rectify the problem"`
@@ -182,7 +182,7 @@ func projectPaper(p projects.Paper) projectPaperBody {
 }
 
 func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Kind  model.PaperKind `json:"kind" enum:"@project_paper"`
 		Title string          `json:"title" minLength:"1" maxLength:"100"`
@@ -202,13 +202,13 @@ func (h *handlers) fileProjectPaper(ctx context.Context, row *model.Project, in 
 }
 
 func (h *handlers) listProjectPapers(ctx context.Context,
-	in *ProjectPath) (*api.Body[api.List[projectPaperBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[projectPaperBody]], error) {
 	rows, err := h.Projects.Papers(ctx, api.Caller(ctx), in.ID)
 	return api.ConvertAll(rows, err, projectPaper)
 }
 
 func (h *handlers) projectPaperPage(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	PaperID string `path:"paper_id"`
 	FileID  string `path:"file_id"`
 }) (*api.File, error) {
@@ -216,7 +216,7 @@ func (h *handlers) projectPaperPage(ctx context.Context, in *struct {
 }
 
 func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		On         quantity.Date `json:"on" format:"date"`
 		BuildingID string        `json:"building_id,omitempty" maxLength:"64" doc:"the id of the building; omit both building_id and unit_id for the whole estate"`
@@ -235,14 +235,14 @@ func (h *handlers) announceDay(ctx context.Context, p *model.Project, in *struct
 }
 
 func (h *handlers) cancelDay(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	DayID string `path:"day_id"`
 }) (*struct{}, error) {
 	return nil, h.Projects.CancelDay(ctx, api.Caller(ctx), p, in.DayID)
 }
 
 func (h *handlers) listWorksDays(ctx context.Context,
-	in *ProjectPath) (*api.Body[api.List[projectbody.DayBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[projectbody.DayBody]], error) {
 	rows, err := h.Projects.Days(ctx, in.ID)
 	return api.ConvertAll(rows, err, projectbody.WorksDay)
 }

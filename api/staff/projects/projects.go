@@ -50,7 +50,7 @@ func (h *handlers) registerProjects(a *api.API) {
 	addPaper := func(name string, right model.Right,
 		write func(context.Context, model.Caller, *projects.View, io.Writer) error) {
 		api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/"+name+".pdf", projectTag, "the form to print and sign, A4",
-			right)), func(ctx context.Context, in *ProjectPath) (*api.File, error) {
+			right)), func(ctx context.Context, in *api.IDPath) (*api.File, error) {
 			v, err := h.Projects.Read(ctx, in.ID)
 			if err != nil {
 				return nil, err
@@ -65,11 +65,6 @@ func (h *handlers) registerProjects(a *api.API) {
 	h.projectReports(a)
 	h.projectSheets(a)
 	h.registerFinished(a)
-}
-
-// ProjectPath is the path parameter {id}. It identifies a renewal project or, on the management routes, an estate.
-type ProjectPath struct {
-	ID string `path:"id"`
 }
 
 // onProject makes a route load the project whose ID is in its path before the handler runs. The caller must be allowed
@@ -406,7 +401,7 @@ func (h *handlers) createProject(ctx context.Context, in *struct {
 }
 
 func (h *handlers) replaceProject(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body ProjectTerms
 }) (*api.Body[projectBody], error) {
 	e, err := in.Body.toEntry(*p)
@@ -418,7 +413,7 @@ func (h *handlers) replaceProject(ctx context.Context, p *model.Project, in *str
 }
 
 func (h *handlers) setDepartments(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Departments []string `json:"departments" maxItems:"50" doc:"the codes of the departments; an empty list removes all of them"`
 	}
@@ -428,7 +423,7 @@ func (h *handlers) setDepartments(ctx context.Context, in *struct {
 }
 
 func (h *handlers) withdrawProject(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"200"`
 	}
@@ -468,7 +463,7 @@ func (h *handlers) listProjects(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) showProject(ctx context.Context, in *ProjectPath) (*api.Body[projectBody], error) {
+func (h *handlers) showProject(ctx context.Context, in *api.IDPath) (*api.Body[projectBody], error) {
 	v, err := h.Projects.Read(ctx, in.ID)
 	answer, err := h.answerWithProject(ctx, v, err)
 	if err != nil {
@@ -501,7 +496,7 @@ func readOptionalDate(at string, text *string) (*quantity.Date, error) {
 }
 
 func (h *handlers) dateProject(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Dates map[string]milestoneEntry `json:"dates" doc:"the dates by milestone: set_up, approved, tendered, started, finished, accepted, handed_over; only the office may set the last two"`
 	}

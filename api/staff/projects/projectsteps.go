@@ -55,7 +55,7 @@ func consentsOf(c projects.Consents) *consentsBody {
 }
 
 func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Step string `path:"step" enum:"@project_step"`
 	Body struct {
 		PassReason string `json:"pass_reason,omitempty" maxLength:"500" doc:"for county staff: the reason for waiving (放行) the step's unmet conditions"`
@@ -66,13 +66,13 @@ func (h *handlers) completeStep(ctx context.Context, p *model.Project, in *struc
 	return h.answerWithProject(ctx, v, err)
 }
 
-func (h *handlers) fillLedger(ctx context.Context, p *model.Project, _ *ProjectPath) (*api.Body[projectBody], error) {
+func (h *handlers) fillLedger(ctx context.Context, p *model.Project, _ *api.IDPath) (*api.Body[projectBody], error) {
 	v, err := h.Projects.FillLedger(ctx, api.Caller(ctx), p)
 	return h.answerWithProject(ctx, v, err)
 }
 
 func (h *handlers) acceptProject(ctx context.Context, p *model.Project, in *struct {
-	ProjectPath
+	api.IDPath
 	Body projects.Acceptance
 }) (*api.Body[projectBody], error) {
 	v, err := h.Projects.Accept(ctx, api.Caller(ctx), p, in.Body)

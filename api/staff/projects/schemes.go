@@ -61,13 +61,8 @@ func (h *handlers) onScheme(r api.Route) api.RouteOn[*model.Scheme] {
 	return api.On(r, api.ByID(h.Schemes.FindForStaff))
 }
 
-// SchemePath is the path parameter that identifies a renewal scheme (改造方案).
-type SchemePath struct {
-	ID string `path:"id"`
-}
-
 type schemeVersionQuery struct {
-	SchemePath
+	api.IDPath
 	Version int `query:"version" minimum:"0" maximum:"100000" doc:"the number of the version to return; defaults to the current version"`
 }
 
@@ -119,7 +114,7 @@ func (h *handlers) answerWithPublicity(ctx context.Context, v *schemes.Version,
 }
 
 func (h *handlers) reviseScheme(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	Body struct {
 		schemebody.SchemeDraftBody
 		Reason string `json:"reason,omitempty" maxLength:"500" doc:"the reason for the change; required if the current version is published, unless only the title changes"`
@@ -134,7 +129,7 @@ type schemePublication struct {
 }
 
 func (h *handlers) publishScheme(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	Body *schemePublication
 }) (*api.Body[schemebody.SchemeBody], error) {
 	days := 0
@@ -150,13 +145,13 @@ func (h *handlers) withdrawScheme(ctx context.Context, in *staff.ReasonBody) (*a
 }
 
 func (h *handlers) schemeVersions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[schemebody.SchemeVersionBody]], error) {
 	rows, err := h.Schemes.Versions(ctx, in.ID, false)
 	return api.ConvertAll(rows, err, schemebody.SchemeVersion)
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {
-	SchemePath
+	api.IDPath
 	schemebody.SchemeVersions
 }) (*api.Body[schemebody.SchemeDiffBody], error) {
 	return in.Compare(ctx, row, h.Schemes.Read)
@@ -171,7 +166,7 @@ func (h *handlers) printScheme(ctx context.Context, row *model.Scheme, in *schem
 }
 
 func (h *handlers) schemeFile(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {
@@ -179,19 +174,19 @@ func (h *handlers) schemeFile(ctx context.Context, in *struct {
 }
 
 func (h *handlers) schemeSuggestions(ctx context.Context,
-	in *SchemePath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[schemebody.SchemeSuggestionBody]], error) {
 	rows, err := h.Schemes.Suggestions(ctx, in.ID, "")
 	return api.ConvertAll(rows, err, schemebody.SchemeSuggestion(api.Caller(ctx)))
 }
 
 func (h *handlers) wordSchemeMotion(ctx context.Context, row *model.Scheme,
-	_ *SchemePath) (*api.Body[schemes.MotionWording], error) {
+	_ *api.IDPath) (*api.Body[schemes.MotionWording], error) {
 	wording, err := h.Schemes.ComposeMotion(ctx, row)
 	return api.Answer(wording), err
 }
 
 func (h *handlers) draftSchemeMotion(ctx context.Context, row *model.Scheme, in *struct {
-	SchemePath
+	api.IDPath
 	Body struct {
 		Kind     model.MotionKind `json:"kind" enum:"ordinary,special"`
 		OpensAt  time.Time        `json:"opens_at"`
@@ -209,7 +204,7 @@ func (h *handlers) draftSchemeMotion(ctx context.Context, row *model.Scheme, in 
 }
 
 func (h *handlers) linkSchemeMotion(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	Body struct {
 		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"the id of a special or ordinary motion with the subject scheme that has not opened; its scope must be the scheme's, or the enclosing building or estate"`
 	}
@@ -218,7 +213,7 @@ func (h *handlers) linkSchemeMotion(ctx context.Context, in *struct {
 }
 
 func (h *handlers) passOverCollection(ctx context.Context, in *struct {
-	SchemePath
+	api.IDPath
 	Body struct {
 		PassedOver bool `json:"passed_over" doc:"true postpones the collection (暂不筹资), which is then listed among what the estate still lacks (还缺); false undoes this"`
 	}

@@ -18,7 +18,7 @@ type zonePayment struct {
 }
 
 func (h *handlers) setZonePayment(ctx context.Context, in *struct {
-	ProjectPath
+	api.IDPath
 	Body struct {
 		Paid *int `json:"paid_bp" nullable:"true" minimum:"0" maximum:"10000" example:"6000" doc:"the share of the zone's budget that is paid, in hundredths of a percent; null clears the value"`
 	}

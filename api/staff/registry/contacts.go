@@ -50,14 +50,14 @@ func (h *handlers) listContacts(ctx context.Context, propertyID string) (list []
 }
 
 func (h *handlers) setContacts(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body registry.ContactChange
 }) (*api.Nothing, error) {
 	return nil, h.Registry.SetContacts(ctx, api.Caller(ctx), in.ID, in.Body)
 }
 
 func (h *handlers) markNumber(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body registry.NumberMarks
 }) (*api.Nothing, error) {
 	return nil, h.Registry.MarkNumber(ctx, api.Caller(ctx), in.ID, in.Body)

@@ -41,7 +41,7 @@ type estateNotice struct {
 	ResultOf    string             `json:"result_of,omitempty" doc:"the id of the vote whose result the notice announces"`
 }
 
-func (h *handlers) showEstatePage(ctx context.Context, in *IDPath) (*api.Body[estatePage], error) {
+func (h *handlers) showEstatePage(ctx context.Context, in *api.IDPath) (*api.Body[estatePage], error) {
 	found, _, err := h.Registry.FindEstates(ctx, api.Caller(ctx), registry.EstateFilter{ID: in.ID},
 		registry.Page{Limit: 1})
 	if err != nil {

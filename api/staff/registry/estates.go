@@ -11,14 +11,9 @@ import (
 	"gongdi/service/registry"
 )
 
-// IDPath is the path parameter that identifies a home, an estate or another object.
-type IDPath struct {
-	ID string `path:"id"`
-}
-
 // filePath identifies a file that is attached to an object.
 type filePath struct {
-	IDPath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }

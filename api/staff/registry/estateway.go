@@ -28,7 +28,7 @@ type estateWay struct {
 	Satisfaction     api.Maybe[waybody.EstateSatisfaction] `json:"satisfaction" doc:"the survey or outside record (线下登记) from which the estate's satisfaction rate comes"`
 }
 
-func (h *handlers) showEstateWay(ctx context.Context, in *IDPath) (*api.Body[estateWay], error) {
+func (h *handlers) showEstateWay(ctx context.Context, in *api.IDPath) (*api.Body[estateWay], error) {
 	body, err := h.readEstateWay(ctx, in.ID)
 	return api.Answer(body), err
 }

@@ -78,7 +78,7 @@ type homeMotion struct {
 // recentOfHome is how many motions and cases the page of a home shows.
 const recentOfHome = 10
 
-func (h *handlers) showPage(ctx context.Context, in *IDPath) (*api.Body[homePage], error) {
+func (h *handlers) showPage(ctx context.Context, in *api.IDPath) (*api.Body[homePage], error) {
 	caller := api.Caller(ctx)
 	home, err := answerWithSheet(h.Registry.Home(ctx, caller, in.ID))
 	if err != nil {

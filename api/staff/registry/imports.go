@@ -217,7 +217,7 @@ func (h *handlers) listImports(ctx context.Context, in *struct{ api.Page }) (*ap
 }
 
 func (h *handlers) showImport(ctx context.Context, imported importing.Import,
-	_ *IDPath) (*api.Body[reportBody], error) {
+	_ *api.IDPath) (*api.Body[reportBody], error) {
 	return api.Answer(importOf(imported)), nil
 }
 

@@ -36,7 +36,7 @@ func (h *handlers) printPhoneSheet(ctx context.Context, in *struct {
 }
 
 func (h *handlers) typeOwnerPhone(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	Body registry.TypedNumber
 }) (*api.Body[registry.NumberOutcome], error) {
 	outcome, err := h.Registry.EnterOwnerPhone(ctx, api.Caller(ctx), in.ID, in.Body)

@@ -130,7 +130,7 @@ func (h *handlers) listHomes(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) showHome(ctx context.Context, in *IDPath) (*api.Body[sheetBody], error) {
+func (h *handlers) showHome(ctx context.Context, in *api.IDPath) (*api.Body[sheetBody], error) {
 	return answerWithSheet(h.Registry.Home(ctx, api.Caller(ctx), in.ID))
 }
 
@@ -176,7 +176,7 @@ type changeBody struct {
 }
 
 func (h *handlers) listHomeChanges(ctx context.Context, in *struct {
-	IDPath
+	api.IDPath
 	api.Page
 }) (*api.Body[api.List[changeBody]], error) {
 	changes, total, err := h.Registry.HistoryOf(ctx, in.ID, toPage(in.Page))

@@ -59,7 +59,7 @@ func (h *handlers) listRepresentations(ctx context.Context, in *struct {
 	return api.AnswerPage(h.Representations.RepresentationsOf(ctx, api.Caller(ctx), filter))
 }
 
-func (h *handlers) approveRepresentation(ctx context.Context, in *IDPath) (*representativeAnswer, error) {
+func (h *handlers) approveRepresentation(ctx context.Context, in *api.IDPath) (*representativeAnswer, error) {
 	r, err := h.Representations.DecideRepresentation(ctx, api.Caller(ctx), in.ID, true, "")
 	return api.Answer(r), err
 }
@@ -106,6 +106,6 @@ func (h *handlers) listBarred(ctx context.Context, _ *struct{}) (*api.Body[api.L
 	return api.ConvertAll(rows, err, newBarredBody)
 }
 
-func (h *handlers) unbarAgent(ctx context.Context, in *IDPath) (*api.Nothing, error) {
+func (h *handlers) unbarAgent(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Voting.Authority.UnbarAgent(ctx, api.Caller(ctx), in.ID)
 }

@@ -23,7 +23,7 @@ type rollAnswersRequest struct {
 }
 
 func (h *handlers) showRollAnswers(ctx context.Context,
-	in *IDPath) (*api.Body[rollquestion.RollQuestions], error) {
+	in *api.IDPath) (*api.Body[rollquestion.RollQuestions], error) {
 	overview, err := h.Questions.ReadQuestions(ctx, in.ID)
 	return api.Answer(overview), err
 }
@@ -35,5 +35,5 @@ func (h *handlers) storeRollAnswers(ctx context.Context, in *struct {
 	if err := h.Questions.StoreAnswers(ctx, api.Caller(ctx), in.ID, in.Body.Answers); err != nil {
 		return nil, err
 	}
-	return h.showRollAnswers(ctx, &IDPath{ID: in.ID})
+	return h.showRollAnswers(ctx, &api.IDPath{ID: in.ID})
 }

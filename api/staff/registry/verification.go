@@ -23,7 +23,7 @@ type verifiedBinding struct {
 	Consequences []string `json:"consequences,omitempty"`
 }
 
-func (h *handlers) openBinding(ctx context.Context, in *IDPath) (*api.Body[binding.RequestDetails], error) {
+func (h *handlers) openBinding(ctx context.Context, in *api.IDPath) (*api.Body[binding.RequestDetails], error) {
 	file, err := h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err

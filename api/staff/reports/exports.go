@@ -85,15 +85,15 @@ func (h *handlers) listExports(ctx context.Context, in *struct{ api.Page }) (*ap
 	return api.ConvertPage(rows, total, err, newExportBody)
 }
 
-func (h *handlers) showExport(ctx context.Context, job *model.Job, _ *IDPath) (*api.Body[exportBody], error) {
+func (h *handlers) showExport(ctx context.Context, job *model.Job, _ *api.IDPath) (*api.Body[exportBody], error) {
 	return api.Answer(newExportBody(*job)), nil
 }
 
-func (h *handlers) cancelExport(ctx context.Context, in *IDPath) (*api.Nothing, error) {
+func (h *handlers) cancelExport(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Jobs.Cancel(ctx, api.Caller(ctx), in.ID)
 }
 
-func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *IDPath) (*api.Stream, error) {
+func (h *handlers) exportFile(ctx context.Context, row *model.Job, _ *api.IDPath) (*api.Stream, error) {
 	f, err := h.Jobs.File(ctx, api.Caller(ctx), row)
 	if err != nil {
 		return nil, err

@@ -31,7 +31,7 @@ func (h *handlers) registerReports(a *api.API) {
 			model.ExportReports), h.satisfactionReport(form))
 		consent := staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/consent"+ending, tag,
 			"the summary of residents' consent in an estate", model.ExportReports))
-		api.Handle(a, consent, func(ctx context.Context, in *IDPath) (*api.File, error) {
+		api.Handle(a, consent, func(ctx context.Context, in *api.IDPath) (*api.File, error) {
 			at, err := h.Reporting.Estate(ctx, api.Caller(ctx), in.ID)
 			if err != nil {
 				return nil, err

@@ -9,11 +9,6 @@ import (
 
 type handlers struct{ app.Services }
 
-// IDPath is the path parameter of a route on one estate, export or joint meeting.
-type IDPath struct {
-	ID string `path:"id"`
-}
-
 // Register declares the routes of this package.
 func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}

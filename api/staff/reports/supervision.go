@@ -92,11 +92,7 @@ func (h *handlers) noteVisit(ctx context.Context, in *struct {
 	return api.Answer(newSupervisedBody(*v)), nil
 }
 
-func (h *handlers) visitPicture(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) visitPicture(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, assessment.VisitPictures(in.ID), in.FileID)
 }
 
@@ -240,12 +236,12 @@ func (h *handlers) listJointMeetings(ctx context.Context,
 }
 
 func (h *handlers) showJointMeeting(ctx context.Context, meeting *assessment.Meeting,
-	_ *IDPath) (*api.Body[jointMeetingBody], error) {
+	_ *api.IDPath) (*api.Body[jointMeetingBody], error) {
 	return api.Answer(jointMeetingOf(*meeting)), nil
 }
 
 func (h *handlers) addDecision(ctx context.Context, meeting *assessment.Meeting, in *struct {
-	IDPath
+	api.IDPath
 	Body decisionEntry
 }) (*api.Nothing, error) {
 	d, err := in.Body.toDecision("body")

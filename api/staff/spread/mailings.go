@@ -19,7 +19,7 @@ type mailingsBody struct {
 }
 
 func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
-	_ *Path) (*api.Body[mailingsBody], error) {
+	_ *api.IDPath) (*api.Body[mailingsBody], error) {
 	mailings, err := h.Voting.ReadMailings(ctx, m)
 	if err != nil {
 		return nil, err
@@ -30,8 +30,8 @@ func (h *handlers) splitMotionMessages(ctx context.Context, m *model.Motion,
 // splitOneMessage returns a handler that counts households by how the inbox message announcing a notice or survey
 // reached them. The function read loads that message's recipients.
 func splitOneMessage[T any](h *handlers, read func(context.Context, model.Caller, T) (*messages.Mailing, error),
-) func(context.Context, T, *Path) (*api.Body[mailingsBody], error) {
-	return func(ctx context.Context, thing T, _ *Path) (*api.Body[mailingsBody], error) {
+) func(context.Context, T, *api.IDPath) (*api.Body[mailingsBody], error) {
+	return func(ctx context.Context, thing T, _ *api.IDPath) (*api.Body[mailingsBody], error) {
 		mailing, err := read(ctx, api.Caller(ctx), thing)
 		if err != nil {
 			return nil, err

@@ -27,7 +27,7 @@ type spread[T any] struct {
 	doorText  func(context.Context, T) (doorcode.PosterContent, error)
 	onPaper   func(context.Context, T, *doorcode.PosterContent) error // completes the text for print; may be nil
 	toRemind  func(ctx context.Context, thing T, of registry.DoorFilter) ([]document.Reminder, int64, error)
-	messages  func(context.Context, T, *Path) (*api.Body[mailingsBody], error)
+	messages  func(context.Context, T, *api.IDPath) (*api.Body[mailingsBody], error)
 }
 
 type handlers struct{ app.Services }
@@ -91,11 +91,6 @@ func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 		"count households by how the messages about it reached them", s.right)), s.messages)
 }
 
-// Path is the path parameter that identifies the vote, notice or survey to publicise.
-type Path struct {
-	ID string `path:"id"`
-}
-
 func filterPage(d staff.BuildingUnitQuery, offset, limit int) registry.DoorFilter {
 	return registry.DoorFilter{Building: d.Building, Unit: d.Unit, Page: registry.Page{Offset: offset, Limit: limit}}
 }
@@ -106,8 +101,8 @@ type kitBody struct {
 	Scene string `json:"scene"`
 }
 
-func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Path) (*api.Body[kitBody], error) {
-	return func(ctx context.Context, thing T, _ *Path) (*api.Body[kitBody], error) {
+func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *api.IDPath) (*api.Body[kitBody], error) {
+	return func(ctx context.Context, thing T, _ *api.IDPath) (*api.Body[kitBody], error) {
 		w, err := s.doorText(ctx, thing)
 		if err != nil {
 			return nil, err
@@ -117,8 +112,8 @@ func (s spread[T]) makeKit(codes *doorcode.Service) func(context.Context, T, *Pa
 	}
 }
 
-func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *Path) (*api.File, error) {
-	return func(ctx context.Context, thing T, in *Path) (*api.File, error) {
+func (s spread[T]) writePoster(codes *doorcode.Service) func(context.Context, T, *api.IDPath) (*api.File, error) {
+	return func(ctx context.Context, thing T, in *api.IDPath) (*api.File, error) {
 		w, err := s.doorText(ctx, thing)
 		if err == nil && s.onPaper != nil {
 			err = s.onPaper(ctx, thing, &w)
@@ -140,7 +135,7 @@ type reminderBody struct {
 }
 
 func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
-	Path
+	api.IDPath
 	api.Page
 	staff.BuildingUnitQuery
 }) (*api.Body[api.List[reminderBody]], error) {
@@ -149,7 +144,7 @@ func (s spread[T]) listReminders(ctx context.Context, thing T, in *struct {
 }
 
 type reminderBookIn struct {
-	Path
+	api.IDPath
 	staff.BuildingUnitQuery
 }
 

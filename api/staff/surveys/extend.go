@@ -21,7 +21,7 @@ type surveyExtension struct {
 }
 
 func (h *handlers) extendSurvey(ctx context.Context, in *struct {
-	SurveyPath
+	api.IDPath
 	Body surveyExtension
 }) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Extend(ctx, api.Caller(ctx), in.ID, in.Body.ClosesAt, in.Body.Reason))

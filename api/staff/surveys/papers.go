@@ -26,7 +26,7 @@ type addedSurveyPaper struct {
 }
 
 func (h *handlers) addPaper(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	Body struct {
 		Answers opinion.Answers `json:"answers"`
 		Ticked  []string        `json:"sensitive_consents,omitempty" maxItems:"100" doc:"the codes of the sensitive questions whose consent is ticked on the paper"`
@@ -44,7 +44,7 @@ type listedSurveyPaper struct {
 }
 
 func (h *handlers) listPapers(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	api.Page
 }) (*api.Body[api.List[listedSurveyPaper]], error) {
 	caller := api.Caller(ctx)
@@ -55,7 +55,7 @@ func (h *handlers) listPapers(ctx context.Context, survey *model.Survey, in *str
 }
 
 func (h *handlers) deletePaper(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	PaperID string `path:"paper_id"`
 }) (*api.Nothing, error) {
 	return nil, h.Surveys.DeletePaper(ctx, api.Caller(ctx), survey, in.PaperID)

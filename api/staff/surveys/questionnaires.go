@@ -47,7 +47,7 @@ func (h *handlers) templateBook(ctx context.Context, in *struct {
 	return h.workbookOf(ctx, t.Questions)
 }
 
-func (h *handlers) questionnaireBook(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
+func (h *handlers) questionnaireBook(ctx context.Context, survey *model.Survey, _ *api.IDPath) (*api.File, error) {
 	questions, err := surveys.Questions(survey)
 	if err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func (h *handlers) questionnaireBook(ctx context.Context, survey *model.Survey, 
 	return h.workbookOf(ctx, questions)
 }
 
-func (h *handlers) printBlank(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
+func (h *handlers) printBlank(ctx context.Context, survey *model.Survey, _ *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "questionnaire.pdf",
 		func(w io.Writer) error { return h.Surveys.PrintBlank(ctx, api.Caller(ctx), survey, w) })
 }

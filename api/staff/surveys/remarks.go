@@ -15,7 +15,7 @@ import (
 )
 
 func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	api.Page
 }) (*api.Body[surveys.Remarks], error) {
 	page := registry.Page{Offset: in.Offset(), Limit: in.PageSize}
@@ -32,7 +32,7 @@ func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *st
 }
 
 func (h *handlers) markRemarksRead(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	Body struct {
 		Keys []string `json:"unread_keys" minItems:"1" maxItems:"200" doc:"the unread_key of each remark that the clerk has read"`
 	}

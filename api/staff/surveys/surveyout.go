@@ -48,7 +48,7 @@ func (h *handlers) surveyTemplates(context.Context, *struct{}) (*api.Body[api.Li
 }
 
 func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	By string `query:"by" enum:"estate,building,unit" maxLength:"16"`
 }) (*api.Body[surveybody.WishesBody], error) {
 	by := surveys.Slicing(in.By)
@@ -62,7 +62,7 @@ func (h *handlers) surveyWishes(ctx context.Context, survey *model.Survey, in *s
 // ComparedPath holds the parameters that identify a survey and another to compare it with, by default the previous
 // round.
 type ComparedPath struct {
-	SurveyPath
+	api.IDPath
 	Compare string `query:"compare" maxLength:"26" doc:"the id of an earlier survey to compare with; the previous round if omitted"`
 }
 
@@ -96,7 +96,7 @@ func (h *handlers) surveyBook(ctx context.Context, survey *model.Survey, in *str
 		func(w io.Writer) error { return surveys.WriteBook(w, report, coded) })
 }
 
-func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *SurveyPath) (*api.File, error) {
+func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *api.IDPath) (*api.File, error) {
 	_, coded, err := h.Surveys.Export(ctx, api.Caller(ctx), survey, staff.IgnoreProgress)
 	if err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func (h *handlers) surveyCSV(ctx context.Context, survey *model.Survey, _ *Surve
 }
 
 func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	api.Page
 	Question string `query:"question" maxLength:"32"`
 	Holds    string `query:"q" maxLength:"100"`

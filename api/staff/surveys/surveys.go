@@ -117,18 +117,13 @@ func (h *handlers) listSurveys(ctx context.Context,
 	return api.AnswerPage(bodies, total, nil)
 }
 
-// SurveyPath is the path parameter that identifies a survey.
-type SurveyPath struct {
-	ID string `path:"id"`
-}
-
 type surveyPageBody struct {
 	surveybody.OpenedSurvey
 	surveybody.WaitingCounts
 }
 
 func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
-	_ *SurveyPath) (*api.Body[surveyPageBody], error) {
+	_ *api.IDPath) (*api.Body[surveyPageBody], error) {
 	filter := answercount.Filter{SurveyID: survey.ID, AreaCode: api.Caller(ctx).AreaCode}
 	phoned, err := answercount.Count(h.Surveys.DB.Read(ctx), filter, h.Surveys.Now())
 	if err != nil {
@@ -142,31 +137,31 @@ func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
 }
 
 func (h *handlers) rewriteSurvey(ctx context.Context, in *struct {
-	SurveyPath
+	api.IDPath
 	Body surveyDraft
 }) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Voting.ReplaceQuestionnaire(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
 }
 
-func (h *handlers) discardSurvey(ctx context.Context, in *SurveyPath) (*api.Nothing, error) {
+func (h *handlers) discardSurvey(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Surveys.Discard(ctx, api.Caller(ctx), in.ID)
 }
 
 func (h *handlers) copySurvey(ctx context.Context, survey *model.Survey,
-	_ *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
+	_ *api.IDPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Copy(ctx, api.Caller(ctx), survey))
 }
 
-func (h *handlers) publishSurvey(ctx context.Context, in *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
+func (h *handlers) publishSurvey(ctx context.Context, in *api.IDPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Publish(ctx, api.Caller(ctx), in.ID))
 }
 
-func (h *handlers) closeSurvey(ctx context.Context, in *SurveyPath) (*api.Body[surveybody.OpenedSurvey], error) {
+func (h *handlers) closeSurvey(ctx context.Context, in *api.IDPath) (*api.Body[surveybody.OpenedSurvey], error) {
 	return h.answerWithSurvey(h.Surveys.Close(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) openResults(ctx context.Context, in *struct {
-	SurveyPath
+	api.IDPath
 	Body struct {
 		Open bool `json:"open"`
 	}
@@ -175,7 +170,7 @@ func (h *handlers) openResults(ctx context.Context, in *struct {
 }
 
 func (h *handlers) surveyDoors(ctx context.Context, survey *model.Survey, in *struct {
-	SurveyPath
+	api.IDPath
 	api.Page
 	staff.BuildingUnitQuery
 	staff.DoorQuery
@@ -204,7 +199,7 @@ type responseBody struct {
 
 // ResponsePath holds the path parameters that identify one home's response to a survey.
 type ResponsePath struct {
-	SurveyPath
+	api.IDPath
 	PropertyID string `path:"property_id"`
 }
 

@@ -117,7 +117,7 @@ func (h *handlers) writeAssembly(ctx context.Context,
 }
 
 func (h *handlers) rewriteAssembly(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body assemblyDraftBody
 }) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.ReplaceDraft(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
@@ -127,7 +127,7 @@ func (h *handlers) listAssemblies(ctx context.Context, in *motionsAsked) (*api.B
 	return h.answerWithList(ctx, motion.Page{Status: in.Status, Assemblies: true, Offset: in.Offset(), Limit: in.PageSize})
 }
 
-func (h *handlers) showAssemblyTally(ctx context.Context, in *MotionPath) (*api.Body[votebody.AssemblyTally], error) {
+func (h *handlers) showAssemblyTally(ctx context.Context, in *api.IDPath) (*api.Body[votebody.AssemblyTally], error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -18,7 +18,7 @@ func (h *handlers) registerAttachments(a *api.API) {
 }
 
 func (h *handlers) setAttachments(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Files []string `json:"file_ids" maxItems:"20"`
 	}
@@ -27,7 +27,7 @@ func (h *handlers) setAttachments(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showAttachment(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	FileID string `path:"file_id"`
 	api.Sized
 }) (*api.File, error) {

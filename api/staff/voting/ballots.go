@@ -55,7 +55,7 @@ type voterBody struct {
 }
 
 func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	staff.DoorQuery
 	Status   doors.Participation `query:"status" enum:"@participation"`
@@ -121,7 +121,7 @@ type StandingBody struct {
 
 // VoterPath holds the path parameters that identify a voter on a motion's voter roll (表决名册).
 type VoterPath struct {
-	MotionPath
+	api.IDPath
 	VoterID string `path:"voter_id"`
 }
 

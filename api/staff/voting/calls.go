@@ -34,7 +34,7 @@ func (h *handlers) registerCalls(a *api.API) {
 }
 
 func (h *handlers) listReachable(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	Channel reach.Channel `query:"channel" enum:"@reach_channel" default:"none"`
 }) (*api.Body[api.List[reach.VoterRow]], error) {
@@ -42,13 +42,13 @@ func (h *handlers) listReachable(ctx context.Context, m *model.Motion, in *struc
 }
 
 func (h *handlers) showCallList(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[reach.CallList], error) {
+	_ *api.IDPath) (*api.Body[reach.CallList], error) {
 	list, err := h.Voting.Reach.ReadCallList(ctx, api.Caller(ctx), m)
 	return api.Answer(list), err
 }
 
 func (h *handlers) startCallSession(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Purpose string `json:"purpose" minLength:"1" maxLength:"200"`
 	}
@@ -56,12 +56,12 @@ func (h *handlers) startCallSession(ctx context.Context, m *model.Motion, in *st
 	return nil, h.Voting.Reach.StartSession(ctx, api.Caller(ctx), m, in.Body.Purpose)
 }
 
-func (h *handlers) endCallSession(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Nothing, error) {
+func (h *handlers) endCallSession(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Voting.Reach.EndSession(ctx, api.Caller(ctx), m)
 }
 
 func (h *handlers) openNextCall(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Early bool `json:"early,omitempty" doc:"if nobody is due for a call, opens the number that was called longest ago"`
 	}
@@ -81,7 +81,7 @@ type phoneCallBody struct {
 }
 
 func (h *handlers) listCalls(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	Outcome model.CallOutcome `query:"outcome" enum:"@call_outcome"`
 }) (*api.Body[api.List[phoneCallBody]], error) {
@@ -93,7 +93,7 @@ func (h *handlers) listCalls(ctx context.Context, m *model.Motion, in *struct {
 }
 
 func (h *handlers) recordCallOutcome(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	CallID string `path:"call_id"`
 	Body   struct {
 		Outcome model.CallOutcome `json:"outcome" enum:"@call_outcome"`
@@ -104,7 +104,7 @@ func (h *handlers) recordCallOutcome(ctx context.Context, m *model.Motion, in *s
 }
 
 func (h *handlers) undoCallOutcome(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	CallID string `path:"call_id"`
 }) (*api.Nothing, error) {
 	return nil, h.Voting.Reach.UndoOutcome(ctx, api.Caller(ctx), m, in.CallID)

@@ -93,7 +93,7 @@ func newContestBody(m *model.Motion) ContestBody {
 }
 
 func (h *handlers) withdrawOption(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Code   string `json:"code" minLength:"1" maxLength:"40"`
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
@@ -103,7 +103,7 @@ func (h *handlers) withdrawOption(ctx context.Context, m *model.Motion, in *stru
 }
 
 func (h *handlers) recordLot(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body votebody.DrawnLot
 }) (*api.Body[votebody.Tally], error) {
 	if err := h.Voting.RecordLot(ctx, api.Caller(ctx), m, count.Lot(in.Body)); err != nil {
@@ -116,6 +116,6 @@ func (h *handlers) recordLot(ctx context.Context, m *model.Motion, in *struct {
 	return api.Answer(votebody.TallyOf(m.ID, t)), nil
 }
 
-func (h *handlers) draftRunOff(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+func (h *handlers) draftRunOff(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.DraftRunOff(ctx, api.Caller(ctx), m))
 }

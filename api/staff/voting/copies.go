@@ -16,7 +16,7 @@ func (h *handlers) registerCopies(a *api.API) {
 }
 
 func (h *handlers) copyToEstates(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		EstateIDs []string `json:"estate_ids" minItems:"1" maxItems:"200" uniqueItems:"true" doc:"the ids of the estates to copy the vote to; an estate that has an unfinished copy keeps it and gets no new one"`
 	}

@@ -76,7 +76,7 @@ func correctionOf(caller model.Caller, c roll.CorrectionView) rollCorrectionBody
 }
 
 func (h *handlers) proposeCorrection(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Homes  []string `json:"property_ids" minItems:"1" maxItems:"20"`
 		Reason string   `json:"reason" minLength:"1" maxLength:"200"`
@@ -93,7 +93,7 @@ func (h *handlers) proposeCorrection(ctx context.Context, in *struct {
 }
 
 func (h *handlers) listCorrections(ctx context.Context,
-	in *MotionPath) (*api.Body[api.List[rollCorrectionBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[rollCorrectionBody]], error) {
 	rows, err := h.Voting.Roll.CorrectionsOf(ctx, in.ID)
 	return api.ConvertAll(rows, err, func(c roll.CorrectionView) rollCorrectionBody {
 		return correctionOf(api.Caller(ctx), c)
@@ -102,7 +102,7 @@ func (h *handlers) listCorrections(ctx context.Context,
 
 // CorrectionPath holds the path parameters that identify a correction of a motion's voter roll (表决名册).
 type CorrectionPath struct {
-	MotionPath
+	api.IDPath
 	CorrectionID string `path:"correction_id"`
 }
 
@@ -111,7 +111,7 @@ func (h *handlers) applyCorrection(ctx context.Context,
 	if err := h.Voting.Roll.ApplyCorrection(ctx, api.Caller(ctx), in.ID, in.CorrectionID); err != nil {
 		return nil, err
 	}
-	return h.listCorrections(ctx, &in.MotionPath)
+	return h.listCorrections(ctx, &in.IDPath)
 }
 
 func (h *handlers) refuseCorrection(ctx context.Context, in *struct {
@@ -123,7 +123,7 @@ func (h *handlers) refuseCorrection(ctx context.Context, in *struct {
 	if err := h.Voting.Roll.RefuseCorrection(ctx, api.Caller(ctx), in.ID, in.CorrectionID, in.Body.Reason); err != nil {
 		return nil, err
 	}
-	return h.listCorrections(ctx, &in.MotionPath)
+	return h.listCorrections(ctx, &in.IDPath)
 }
 
 func (h *handlers) correctionPaper(ctx context.Context, in *struct {

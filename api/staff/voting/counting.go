@@ -23,12 +23,12 @@ func (h *handlers) registerCounting(a *api.API) {
 		"the positions of the questions and the signature on a printed paper", model.EnterPaper), h.findSheet), h.showLayout)
 }
 
-func (h *handlers) listEntries(ctx context.Context, in *MotionPath) (*api.Body[api.List[ballot.PaperStatus]], error) {
+func (h *handlers) listEntries(ctx context.Context, in *api.IDPath) (*api.Body[api.List[ballot.PaperStatus]], error) {
 	return api.AnswerAll(h.Voting.Ballots.ListEntries(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) attachPapers(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	ReceiptID string `path:"receipt_id"`
 	Body      votebody.Confirmations
 }) (*api.Body[api.List[votebody.Checked]], error) {

@@ -37,7 +37,7 @@ func (h *handlers) annulMotion(ctx context.Context, m *model.Motion, in *struct 
 	return staff.AnswerWithEnding(h.Voting.Annul(ctx, api.Caller(ctx), m, request, in.Body.Document, in.DryRun))
 }
 
-func (h *handlers) askAgain(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+func (h *handlers) askAgain(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.AskAgain(ctx, api.Caller(ctx), m))
 }
 

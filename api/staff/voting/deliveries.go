@@ -80,7 +80,7 @@ type deliveriesRecordedBody struct {
 }
 
 func (h *handlers) recordDeliveries(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Way      model.DeliveryWay  `json:"way" enum:"handed,letter"`
 		ServedOn quantity.Date      `json:"served_on,omitempty" format:"date" doc:"the date of delivery; defaults to today"`

@@ -33,7 +33,7 @@ type disputeBody struct {
 	EndedAt    *time.Time          `json:"ended_at,omitempty" doc:"the start of the day on which the dispute ended"`
 }
 
-func (h *handlers) listDisputes(ctx context.Context, in *MotionPath) (*api.Body[api.List[disputeBody]], error) {
+func (h *handlers) listDisputes(ctx context.Context, in *api.IDPath) (*api.Body[api.List[disputeBody]], error) {
 	rows, err := h.Voting.Ballots.DisputesOf(ctx, in.ID)
 	return api.ConvertAll(rows, err, func(d ballot.DisputeView) disputeBody {
 		return disputeBody{
@@ -49,7 +49,7 @@ type settledBody struct {
 }
 
 func (h *handlers) settleDispute(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	DisputeID string `path:"dispute_id"`
 	Body      struct {
 		By       model.Settlement `json:"by" enum:"@settlement"`

@@ -81,7 +81,7 @@ func (h *handlers) assignGrid(ctx context.Context, staff *model.Staff, in *struc
 }
 
 func (h *handlers) doorPlan(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Building string `query:"building" maxLength:"64" doc:"the building to show; defaults to the first building, and * returns all that the caller may see"`
 }) (*api.Body[doors.Plan], error) {
 	plan, err := h.Voting.Doors.Plan(ctx, api.Caller(ctx), m, in.Building)

@@ -28,7 +28,7 @@ func (h *handlers) registerEvidenceRequests(a *api.API, tag string) {
 }
 
 func (h *handlers) listEvidenceRequests(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 }) (*api.Body[api.List[evidenceRequestBody]], error) {
 	rows, total, err := h.Voting.Authority.ListEvidenceRequests(ctx, in.ID, in.Offset(), in.PageSize)
@@ -39,7 +39,7 @@ func (h *handlers) listEvidenceRequests(ctx context.Context, in *struct {
 }
 
 func (h *handlers) answerEvidenceRequest(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	RequestID string `path:"request_id"`
 	Body      struct {
 		Status model.EvidenceStatus `json:"status" enum:"granted,refused"`

@@ -68,9 +68,7 @@ func (h *handlers) listGrants(ctx context.Context, in *struct {
 	return api.ConvertPage(rows, total, err, grantOf)
 }
 
-func (h *handlers) approveGrant(ctx context.Context, in *struct {
-	ID string `path:"id"`
-}) (*api.Body[grantBody], error) {
+func (h *handlers) approveGrant(ctx context.Context, in *api.IDPath) (*api.Body[grantBody], error) {
 	return answerWithGrant(h.Voting.Authority.DecideGrant(ctx, api.Caller(ctx), in.ID, true, ""))
 }
 
@@ -82,10 +80,6 @@ func answerWithGrant(g authority.PaperGrantView, err error) (*api.Body[grantBody
 	return api.Answer(grantOf(g)), err
 }
 
-func (h *handlers) grantPicture(ctx context.Context, in *struct {
-	ID     string `path:"id"`
-	FileID string `path:"file_id"`
-	api.Sized
-}) (*api.File, error) {
+func (h *handlers) grantPicture(ctx context.Context, in *api.FilePath) (*api.File, error) {
 	return in.Show(ctx, h.Files, authority.PapersOfGrant(in.ID), in.FileID)
 }

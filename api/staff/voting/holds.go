@@ -28,7 +28,7 @@ func (h *handlers) registerHolds(a *api.API) {
 		"void ballots that fail the integrity check; for the street", model.ConductMotions)), h.voidBallots)
 }
 
-func (h *handlers) reportHold(ctx context.Context, in *MotionPath) (*api.Body[holdReportBody], error) {
+func (h *handlers) reportHold(ctx context.Context, in *api.IDPath) (*api.Body[holdReportBody], error) {
 	r, err := h.Voting.ReportHold(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -43,7 +43,7 @@ func (h *handlers) resumeMotion(ctx context.Context, in *staff.ReasonBody) (*api
 }
 
 func (h *handlers) voidBallots(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Voters []string `json:"voter_ids,omitempty" maxItems:"20000" doc:"the ids of the voters whose ballots to void; defaults to all whose ballots fail the integrity check"`
 		Reason string   `json:"reason" minLength:"1" maxLength:"500"`

@@ -33,7 +33,7 @@ type householdsBody struct {
 }
 
 func (h *handlers) listHouseholds(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	ServiceFilter
 	Next doors.Action `query:"next" enum:"@household_action"`

@@ -159,11 +159,6 @@ func (t *DraftTerms) newDraft() voting.Draft {
 	}
 }
 
-// MotionPath is the path parameter that identifies a motion (表决事项) or an assembly.
-type MotionPath struct {
-	ID string `path:"id"`
-}
-
 func (h *handlers) registerMotions(a *api.API) {
 	const tag = "表决管理"
 	api.Handle(a, staff.CreateRoute("/motions", tag, "draft a motion", model.DraftMotions), h.writeMotion)
@@ -205,21 +200,21 @@ func (h *handlers) writeMotion(ctx context.Context, in *struct{ Body draftBody }
 }
 
 func (h *handlers) rewriteMotion(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body draftBody
 }) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.ReplaceDraft(ctx, api.Caller(ctx), in.ID, in.Body.toDraft()))
 }
 
-func (h *handlers) copyMotion(ctx context.Context, in *MotionPath) (*api.Body[MotionBody], error) {
+func (h *handlers) copyMotion(ctx context.Context, in *api.IDPath) (*api.Body[MotionBody], error) {
 	return h.answerWithMotion(ctx)(h.Voting.Copy(ctx, api.Caller(ctx), in.ID))
 }
 
-func (h *handlers) discardMotion(ctx context.Context, in *MotionPath) (*api.Nothing, error) {
+func (h *handlers) discardMotion(ctx context.Context, in *api.IDPath) (*api.Nothing, error) {
 	return nil, h.Voting.DeleteDraft(ctx, api.Caller(ctx), in.ID)
 }
 
-func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[MotionBody], error) {
+func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[MotionBody], error) {
 	m, err := h.Voting.CatchUp(ctx, m)
 	if err != nil {
 		return nil, err
@@ -314,7 +309,7 @@ type preflightBody struct {
 }
 
 func (h *handlers) showPreflight(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[preflightBody], error) {
+	_ *api.IDPath) (*api.Body[preflightBody], error) {
 	found, err := h.Voting.CheckDraft(ctx, m)
 	if err != nil {
 		return nil, err
@@ -333,7 +328,7 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body[publishedBody], error) {
+func (h *handlers) publishMotion(ctx context.Context, in *api.IDPath) (*api.Body[publishedBody], error) {
 	p, err := h.Voting.Publish(ctx, api.Caller(ctx), in.ID)
 	if err != nil {
 		return nil, err
@@ -343,7 +338,7 @@ func (h *handlers) publishMotion(ctx context.Context, in *MotionPath) (*api.Body
 }
 
 func (h *handlers) extendMotion(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		ClosesAt time.Time `json:"closes_at"`
 		Reason   string    `json:"reason" minLength:"1" maxLength:"500"`
@@ -353,7 +348,7 @@ func (h *handlers) extendMotion(ctx context.Context, in *struct {
 }
 
 func (h *handlers) closeMotion(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body *struct {
 		Reason string `json:"reason,omitempty" maxLength:"500" doc:"the reason for sealing; required before closes_at, and while the seal is on hold"`
 	}
@@ -366,7 +361,7 @@ func (h *handlers) closeMotion(ctx context.Context, in *struct {
 }
 
 func (h *handlers) cancelMotion(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Reason         string `json:"reason" minLength:"1" maxLength:"500"`
 		WithoutBallots bool   `json:"only_without_ballots,omitempty" doc:"makes the request fail with motion_has_ballots if somebody has already taken part"`
@@ -437,7 +432,7 @@ func NewMotionBody(ctx context.Context, s *voting.Service, m *model.Motion) Moti
 }
 
 func (h *handlers) setSilence(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Rule      string        `json:"rule" minLength:"1" maxLength:"100" doc:"the name of the document that contains the rule: 管理规约 or 业主大会议事规则"`
 		Clause    string        `json:"clause" minLength:"1" maxLength:"50"`

@@ -67,7 +67,7 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 }
 
 func (h *handlers) papersToCheck(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	ballot.PendingFilter
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
@@ -121,7 +121,7 @@ func receiptOf(r ballot.LoggedReceipt) receiptBody {
 }
 
 func (h *handlers) receivePapers(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body ballot.NewReceipt
 }) (*api.Body[receiptBody], error) {
 	in.Body.MotionID = in.ID
@@ -133,7 +133,7 @@ func (h *handlers) receivePapers(ctx context.Context, in *struct {
 }
 
 func (h *handlers) strikeReceipt(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	ReceiptID string `path:"receipt_id"`
 	Body      struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
@@ -147,7 +147,7 @@ func (h *handlers) strikeReceipt(ctx context.Context, in *struct {
 }
 
 func (h *handlers) receivedPapers(ctx context.Context, m *model.Motion,
-	in *MotionPath) (*api.Body[api.List[receiptBody]], error) {
+	in *api.IDPath) (*api.Body[api.List[receiptBody]], error) {
 	rows, err := h.Voting.Ballots.ListLoggedReceipts(ctx, in.ID)
 	if err != nil {
 		return nil, err
@@ -167,7 +167,7 @@ type scrutineerBody struct {
 	NamedAt    time.Time `json:"named_at"`
 }
 
-func (h *handlers) listScrutineers(ctx context.Context, in *MotionPath) (*api.Body[api.List[scrutineerBody]], error) {
+func (h *handlers) listScrutineers(ctx context.Context, in *api.IDPath) (*api.Body[api.List[scrutineerBody]], error) {
 	rows, err := h.Voting.Authority.ScrutineersOf(ctx, in.ID)
 	return api.ConvertAll(rows, err, func(s authority.NamedScrutineer) scrutineerBody {
 		return scrutineerBody{ResidentID: s.ResidentID, Name: s.FullName, NamedAt: s.NamedAt}
@@ -175,7 +175,7 @@ func (h *handlers) listScrutineers(ctx context.Context, in *MotionPath) (*api.Bo
 }
 
 func (h *handlers) nameScrutineer(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		BindingID string `json:"binding_id" minLength:"1" maxLength:"26" doc:"the id of a verified owner's binding to a home on the roll"`
 	}
@@ -183,11 +183,11 @@ func (h *handlers) nameScrutineer(ctx context.Context, in *struct {
 	if err := h.Voting.Authority.NameScrutineer(ctx, api.Caller(ctx), in.ID, in.Body.BindingID); err != nil {
 		return nil, err
 	}
-	return h.listScrutineers(ctx, &in.MotionPath)
+	return h.listScrutineers(ctx, &in.IDPath)
 }
 
 func (h *handlers) dismissScrutineer(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	ResidentID string `path:"resident_id"`
 }) (*struct{}, error) {
 	return nil, h.Voting.Authority.DismissScrutineer(ctx, api.Caller(ctx), in.ID, in.ResidentID)

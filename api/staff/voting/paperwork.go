@@ -33,7 +33,7 @@ func (h *handlers) registerPaperwork(a *api.API) {
 }
 
 func (h *handlers) checkPrinting(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Building string `query:"building" maxLength:"64"`
 	Unit     string `query:"unit" maxLength:"64"`
 	VoterID  string `query:"voter_id" maxLength:"64"`
@@ -75,7 +75,7 @@ type readingBody struct {
 	ReadAt     time.Time        `json:"read_at"`
 }
 
-func (h *handlers) listReadings(ctx context.Context, in *MotionPath) (*api.Body[api.List[readingBody]], error) {
+func (h *handlers) listReadings(ctx context.Context, in *api.IDPath) (*api.Body[api.List[readingBody]], error) {
 	rows, err := h.Voting.Ballots.ListReadings(ctx, api.Caller(ctx), in.ID)
 	return api.ConvertAll(rows, err, func(r ballot.OpenReading) readingBody {
 		body := readingBody{
@@ -104,7 +104,7 @@ type numberedBody struct {
 }
 
 func (h *handlers) findByNumber(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Number string `path:"number"`
 }) (*api.Body[api.List[numberedBody]], error) {
 	found, err := h.Voting.Ballots.FindByNumber(ctx, in.ID, in.Number)

@@ -30,7 +30,7 @@ func (h *handlers) registerResults(a *api.API) {
 }
 
 func (h *handlers) showTally(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Known string `header:"If-None-Match"`
 }) (*votebody.TallyAnswer, error) {
 	t, err := h.Voting.Tally(ctx, in.ID)
@@ -41,7 +41,7 @@ func (h *handlers) showTally(ctx context.Context, in *struct {
 }
 
 func (h *handlers) writeAnnouncement(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Part document.ResultPart `query:"part" enum:"wall,annex" doc:"the part to return: wall for the page to post, or annex for its annex; both if omitted"`
 }) (*api.File, error) {
 	return api.NewDownload("application/pdf", "result-"+in.ID+".pdf", func(w io.Writer) error {
@@ -49,19 +49,19 @@ func (h *handlers) writeAnnouncement(ctx context.Context, in *struct {
 	})
 }
 
-func (h *handlers) writeDoorList(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.File, error) {
+func (h *handlers) writeDoorList(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "participation-"+m.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteDoorList(ctx, api.Caller(ctx), m, w)
 	})
 }
 
-func (h *handlers) writeWorkbook(ctx context.Context, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeWorkbook(ctx context.Context, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload(staff.WorkbookType, "result-"+in.ID+".xlsx", func(w io.Writer) error {
 		return h.Voting.WriteResultWorkbook(ctx, api.Caller(ctx), in.ID, w)
 	})
 }
 
-func (h *handlers) writeEvidence(ctx context.Context, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeEvidence(ctx context.Context, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/zip", "evidence-"+in.ID+".zip", func(w io.Writer) error {
 		return h.Voting.WriteEvidenceBundle(ctx, api.Caller(ctx), in.ID, w)
 	})

@@ -31,7 +31,7 @@ func (h *handlers) onReport(r api.Route) api.RouteOn[*model.Motion] {
 }
 
 func (h *handlers) openCheck(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Until time.Time `json:"until"`
 	}
@@ -39,13 +39,13 @@ func (h *handlers) openCheck(ctx context.Context, in *struct {
 	return h.answerWithMotion(ctx)(h.Voting.Roll.OpenCheck(ctx, api.Caller(ctx), in.ID, in.Body.Until))
 }
 
-func (h *handlers) listReports(ctx context.Context, in *MotionPath) (*api.Body[api.List[roll.ReportView]], error) {
+func (h *handlers) listReports(ctx context.Context, in *api.IDPath) (*api.Body[api.List[roll.ReportView]], error) {
 	return api.AnswerAll(h.Voting.Roll.ReportsOn(ctx, in.ID))
 }
 
 // ReportPath holds the path parameters that identify an owner's report of an error in a motion's voter roll.
 type ReportPath struct {
-	MotionPath
+	api.IDPath
 	ReportID string `path:"report_id"`
 }
 
@@ -61,7 +61,7 @@ func (h *handlers) answerReport(ctx context.Context, m *model.Motion, in *struct
 	if err != nil {
 		return nil, err
 	}
-	return h.listReports(ctx, &in.MotionPath)
+	return h.listReports(ctx, &in.IDPath)
 }
 
 func (h *handlers) reportPicture(ctx context.Context, in *struct {

@@ -76,7 +76,7 @@ type sealPreflightBody struct {
 }
 
 func (h *handlers) sealPreflight(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[sealPreflightBody], error) {
+	_ *api.IDPath) (*api.Body[sealPreflightBody], error) {
 	if status := m.StatusAt(h.Voting.Now()); status != model.StatusOpen && status != model.StatusCounting {
 		return nil, motion.NotOpenError(m)
 	}

@@ -66,7 +66,7 @@ func (h *handlers) newUnservedNoticeBody(a doors.Announcement) unservedNoticeBod
 		PublishedAt: a.PublishedAt, Heads: a.Heads}
 }
 
-func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[serviceBody], error) {
+func (h *handlers) showService(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[serviceBody], error) {
 	m, err := h.Voting.SealIfOver(ctx, m)
 	if err != nil {
 		return nil, err
@@ -134,7 +134,7 @@ func filterVoters[T any](ctx context.Context, s *doors.Service, m *model.Motion,
 }
 
 func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	api.Page
 	ServiceFilter
 }) (*api.Body[api.List[voterServiceBody]], error) {
@@ -153,7 +153,7 @@ func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct 
 }
 
 func (h *handlers) previewAnnouncement(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[doors.AnnouncementDraft], error) {
+	_ *api.IDPath) (*api.Body[doors.AnnouncementDraft], error) {
 	draft, err := h.Voting.Doors.PreviewAnnouncement(ctx, m)
 	if err != nil {
 		return nil, err
@@ -162,7 +162,7 @@ func (h *handlers) previewAnnouncement(ctx context.Context, m *model.Motion,
 }
 
 func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		VoterIDs []string `json:"voter_ids,omitempty" minItems:"1" maxItems:"30000" doc:"the ids of the voters to list; defaults to all unserved voters. Voters served in the meantime, or already listed in such a notice that was not withdrawn, are left out"`
 	}
@@ -174,7 +174,7 @@ func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *st
 	return api.Answer(h.newUnservedNoticeBody(*a)), nil
 }
 
-func (h *handlers) writeServiceRecord(ctx context.Context, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeServiceRecord(ctx context.Context, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/octet-stream", "service-"+in.ID+".json", func(w io.Writer) error {
 		return h.Voting.WriteServiceRecord(ctx, api.Caller(ctx), in.ID, w)
 	})

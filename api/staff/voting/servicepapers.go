@@ -25,14 +25,14 @@ func (h *handlers) registerServicePapers(a *api.API) {
 }
 
 func (h *handlers) listRecipients(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	VoterID string `query:"voter_id" maxLength:"64" doc:"the id of one voter to return instead of the usual list"`
 }) (*api.Body[api.List[doors.Recipient]], error) {
 	return api.AnswerAll(h.Voting.Doors.ListRecipients(ctx, m, in.VoterID))
 }
 
 func (h *handlers) printLetters(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body doors.LetterPrinting
 }) (*api.Stream, error) {
 	papers, err := h.Voting.Doors.PrepareLetters(ctx, api.Caller(ctx), m, in.Body)
@@ -43,7 +43,7 @@ func (h *handlers) printLetters(ctx context.Context, m *model.Motion, in *struct
 		func(w io.Writer) error { return document.WriteBallotPapers(w, papers) }), nil
 }
 
-func (h *handlers) writeServiceList(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeServiceList(ctx context.Context, m *model.Motion, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "service-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteServiceList(ctx, api.Caller(ctx), m, w)
 	})

@@ -62,14 +62,14 @@ func (h *handlers) printSheets(ctx context.Context, in *struct{ Body doors.Print
 		func(w io.Writer) error { return document.WriteBallotPapers(w, papers) }), nil
 }
 
-func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+func (h *handlers) voteNotice(ctx context.Context, m *model.Motion, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "notice-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteVoteNotice(ctx, m, w)
 	})
 }
 
 func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Notice bool `query:"notice" doc:"returns the notice of the vote instead of the specimen ballot"`
 }) (*api.File, error) {
 	return api.NewDownload("application/pdf", "specimen-"+in.ID+".pdf", func(w io.Writer) error {
@@ -84,7 +84,7 @@ func (h *handlers) writeSpecimen(ctx context.Context, m *model.Motion, in *struc
 	})
 }
 
-func (h *handlers) writeAuthorisation(ctx context.Context, m *model.Motion, in *MotionPath) (*api.File, error) {
+func (h *handlers) writeAuthorisation(ctx context.Context, m *model.Motion, in *api.IDPath) (*api.File, error) {
 	return api.NewDownload("application/pdf", "authorisation-"+in.ID+".pdf", func(w io.Writer) error {
 		return h.Voting.WriteProxyForm(ctx, m, w)
 	})

@@ -38,7 +38,7 @@ func (h *handlers) registerSMS(a *api.API) {
 
 // SMSRunPath holds the path parameters that identify one batch of SMS messages for a motion.
 type SMSRunPath struct {
-	MotionPath
+	api.IDPath
 	RunID string `path:"run_id"`
 }
 
@@ -70,7 +70,7 @@ type smsCountsBody struct {
 	Parts     int `json:"parts" doc:"the number of billed SMS segments in the messages that the provider is known to have accepted"`
 }
 
-func (h *handlers) showSMS(ctx context.Context, m *model.Motion, _ *MotionPath) (*api.Body[smsStatusBody], error) {
+func (h *handlers) showSMS(ctx context.Context, m *model.Motion, _ *api.IDPath) (*api.Body[smsStatusBody], error) {
 	status, err := h.Texting.ReadStatus(ctx, m)
 	body := smsStatusBody{Enabled: status.Enabled, Kinds: status.Kinds}
 	for _, r := range status.Runs {
@@ -82,7 +82,7 @@ func (h *handlers) showSMS(ctx context.Context, m *model.Motion, _ *MotionPath) 
 }
 
 func (h *handlers) previewSMS(ctx context.Context, m *model.Motion, in *struct {
-	MotionPath
+	api.IDPath
 	Body texting.Draft
 }) (*api.Body[texting.Preview], error) {
 	preview, err := h.Texting.Preview(ctx, m, in.Body)
@@ -99,7 +99,7 @@ type smsConfirmedBody struct {
 }
 
 func (h *handlers) confirmSMS(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body smsConfirmationBody
 }) (*api.Body[smsConfirmedBody], error) {
 	id, err := h.Texting.Confirm(ctx, api.Caller(ctx), in.ID, in.Body.Draft, in.Body.Digest)

@@ -73,7 +73,7 @@ type buildingTurnoutBody struct {
 }
 
 func (h *handlers) showTurnout(ctx context.Context, m *model.Motion,
-	_ *MotionPath) (*api.Body[motionTurnoutBody], error) {
+	_ *api.IDPath) (*api.Body[motionTurnoutBody], error) {
 	turnout, err := h.Voting.ReadTurnout(ctx, api.Caller(ctx), m)
 	if err != nil {
 		return nil, err

@@ -50,12 +50,12 @@ func newWriteOffs(caller model.Caller, m *model.Motion) []writeOffBody {
 
 // WriteOffPath holds the path parameters that identify a write-off of a motion.
 type WriteOffPath struct {
-	MotionPath
+	api.IDPath
 	WriteOffID string `path:"write_off_id"`
 }
 
 func (h *handlers) writeOff(ctx context.Context, in *struct {
-	MotionPath
+	api.IDPath
 	Body struct {
 		Sheets int    `json:"sheets" minimum:"1" maximum:"100000" doc:"the number of papers"`
 		Reason string `json:"reason" minLength:"1" maxLength:"200" doc:"why the papers cannot be typed; printed in the result"`

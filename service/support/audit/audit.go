@@ -73,12 +73,23 @@ func (l *Log) RecordOn(ctx context.Context, tx *gorm.DB, actor model.Caller, rig
 	})
 }
 
-// RecordRefusal records a denied action in a transaction of its own. Do not call it inside another transaction: on the
-// embedded database the two would deadlock.
+// Commit is Record in a transaction of its own, for an action that writes nothing else, such as reading or printing. Do
+// not call it inside another transaction: on the embedded database the two would deadlock.
+func (l *Log) Commit(ctx context.Context, e Entry) error {
+	return store.Tx(ctx, l.DB, func(tx *gorm.DB) error { return l.Record(ctx, tx, e) })
+}
+
+// CommitOn is RecordOn in a transaction of its own, like Commit.
+func (l *Log) CommitOn(ctx context.Context, actor model.Caller, right model.Right, thing model.Audited,
+	verb, reason string) error {
+	return store.Tx(ctx, l.DB, func(tx *gorm.DB) error { return l.RecordOn(ctx, tx, actor, right, thing, verb, reason) })
+}
+
+// RecordRefusal commits the line of a denied action, even if the request is cancelled.
 func (l *Log) RecordRefusal(ctx context.Context, e Entry) error {
 	ctx, cancel := WithoutCancel(ctx)
 	defer cancel()
-	return store.Tx(ctx, l.DB, func(tx *gorm.DB) error { return l.Record(ctx, tx, e) })
+	return l.Commit(ctx, e)
 }
 
 // RecordDenied records that a caller was denied an action. A failure to write the audit line is only logged, because
