@@ -137,6 +137,11 @@ type Body[T any] struct{ Body T }
 // Answer wraps a value for a handler to return.
 func Answer[T any](value T) *Body[T] { return &Body[T]{Body: value} }
 
+// AnswerWith answers with a service's result as it is, or returns err if it is not nil.
+func AnswerWith[T any](result *T, err error) (*Body[T], error) {
+	return Convert(result, err, func(r *T) T { return *r })
+}
+
 // Convert answers with a service's result as the function shape converts it. It converts nothing if err is not nil.
 func Convert[Result, T any](result Result, err error, shape func(Result) T) (*Body[T], error) {
 	if err != nil {

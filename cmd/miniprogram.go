@@ -33,8 +33,7 @@ func (c miniProgramCommand) Run(s *environment) error {
 	}
 	template := miniprogram.Template(clients.MiniProgram)
 	project, err := template.Fill(miniprogram.Options{AppID: c.AppID, URL: c.URL, Speech: c.Speech, Preview: c.Preview})
-	var refused *fault.Error
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*fault.Error](err); ok {
 		field := refused.Fields[0]
 		return fmt.Errorf("--%s: %s\n%s", strings.TrimPrefix(field.Location, "body."), field.Message, c.Help())
 	} else if err != nil {

@@ -3,9 +3,9 @@ package resident
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"gongdi/api"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/voting"
 )
@@ -35,9 +35,7 @@ func (h *handlers) showDoorList(ctx context.Context, m *model.Motion, in *struct
 	m = m.Masked()
 	body := doorListBody{Title: cmp.Or(m.AssemblyTitle, m.Title), Own: own}
 	for _, door := range all {
-		if !slices.Contains(body.Buildings, door.Building) {
-			body.Buildings = append(body.Buildings, door.Building)
-		}
+		body.Buildings = slicex.AppendNew(body.Buildings, door.Building)
 		if in.Building != "" && door.Building != in.Building {
 			continue
 		}

@@ -112,11 +112,7 @@ func (h *handlers) registerHome(a *api.API) {
 }
 
 func (h *handlers) showHome(ctx context.Context, _ *struct{}) (*api.Body[homeBody], error) {
-	body, err := h.readHome(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*body), nil
+	return api.AnswerWith(h.readHome(ctx))
 }
 
 func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {

@@ -25,11 +25,7 @@ func (h *handlers) ownsRequestedHome(ctx context.Context, caller model.Caller, p
 
 func (h *handlers) showHouseholdRequest(ctx context.Context, in *api.IDPath) (*api.Body[binding.HouseholdRequest],
 	error) {
-	request, err := h.Bindings.ShowHouseholdRequest(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*request), nil
+	return api.AnswerWith(h.Bindings.ShowHouseholdRequest(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) answerHouseholdRequest(ctx context.Context, in *struct {
@@ -38,11 +34,7 @@ func (h *handlers) answerHouseholdRequest(ctx context.Context, in *struct {
 		Confirm bool `json:"confirm" doc:"true confirms the binding request, and false refuses it"`
 	}
 }) (*api.Body[binding.HouseholdRequest], error) {
-	request, err := h.Bindings.AnswerHouseholdRequest(ctx, api.Caller(ctx), in.ID, in.Body.Confirm)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*request), nil
+	return api.AnswerWith(h.Bindings.AnswerHouseholdRequest(ctx, api.Caller(ctx), in.ID, in.Body.Confirm))
 }
 
 func (h *handlers) addHouseholdRequests(ctx context.Context, r homeReader, body *homeBody) error {

@@ -79,11 +79,7 @@ func (h *handlers) answerSurvey(ctx context.Context, v *model.Survey, in *struct
 
 func (h *handlers) resumeSurvey(ctx context.Context, v *model.Survey,
 	_ *api.IDPath) (*api.Body[surveys.DraftAnswers], error) {
-	b, err := h.Surveys.ReadDraftAnswers(ctx, api.Caller(ctx), v)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*b), nil
+	return api.AnswerWith(h.Surveys.ReadDraftAnswers(ctx, api.Caller(ctx), v))
 }
 
 func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *struct {
@@ -94,10 +90,6 @@ func (h *handlers) saveSurveyDraft(ctx context.Context, v *model.Survey, in *str
 		Ticked     []string        `json:"sensitive_consents,omitempty" maxItems:"100"`
 	}
 }) (*api.Body[surveys.DraftAnswers], error) {
-	b, err := h.Surveys.SaveDraftAnswers(ctx, api.Caller(ctx), v,
-		surveys.Reply{PropertyID: in.Body.PropertyID, Answers: in.Body.Answers, Ticked: in.Body.Ticked})
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*b), nil
+	return api.AnswerWith(h.Surveys.SaveDraftAnswers(ctx, api.Caller(ctx), v,
+		surveys.Reply{PropertyID: in.Body.PropertyID, Answers: in.Body.Answers, Ticked: in.Body.Ticked}))
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/yuin/goldmark/text"
 
 	"gongdi/docs"
+	"gongdi/internal/slicex"
 )
 
 // manualSection is a heading of the Chinese manual, for the console's search.
@@ -58,9 +59,7 @@ func readSections(name string, source []byte) []manualSection {
 			Heading: strings.ReplaceAll(string(node.Lines().Value(source)), "`", ""),
 			Address: "/manual/" + name + "#" + url.PathEscape(string(anchor)),
 		}
-		if !slices.Contains(sections, section) {
-			sections = append(sections, section)
-		}
+		sections = slicex.AppendNew(sections, section)
 	}
 	return sections
 }

@@ -74,8 +74,7 @@ func (e *Error) With(f Field) *Error {
 // WithDetailOf returns a copy of e that takes its message from cause, if cause is an Error.
 func (e *Error) WithDetailOf(cause error) *Error {
 	c := *e
-	var refused *Error
-	if errors.As(cause, &refused) {
+	if refused, ok := errors.AsType[*Error](cause); ok {
 		c.Detail = refused.Detail
 	}
 	return &c
@@ -125,8 +124,7 @@ func UnknownCode[Code ~string](location, message string, allowed []Code) *Error 
 
 // First returns the first *Error among joined or wrapped errors, or err itself if there is none.
 func First(err error) error {
-	var refused *Error
-	if errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*Error](err); ok {
 		return refused
 	}
 	return err

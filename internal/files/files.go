@@ -17,6 +17,7 @@ import (
 
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -178,9 +179,7 @@ func ListIDs(db *gorm.DB, records ...model.About) ([]string, error) {
 			return nil, err
 		}
 		for _, f := range attached {
-			if !slices.Contains(ids, f.ID) {
-				ids = append(ids, f.ID)
-			}
+			ids = slicex.AppendNew(ids, f.ID)
 		}
 	}
 	return ids, nil

@@ -2,7 +2,10 @@
 // the order of the items.
 package slicex
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Map returns the result of convert for each item. It returns nil if there are no items.
 func Map[T, R any](items []T, convert func(T) R) []R {
@@ -77,10 +80,18 @@ func GroupBy[T any, K comparable](items []T, keyOf func(T) K) map[K][]T {
 	return groups
 }
 
-// AppendNew appends the item unless the slice contains it.
-func AppendNew[S ~[]T, T comparable](items S, item T) S {
-	if slices.Contains(items, item) {
-		return items
+// AppendNew appends each of the further items that the slice does not contain yet.
+func AppendNew[S ~[]T, T comparable](items S, further ...T) S {
+	for _, item := range further {
+		if !slices.Contains(items, item) {
+			items = append(items, item)
+		}
 	}
-	return append(items, item)
+	return items
+}
+
+// SortUnique sorts the slice in place and returns it without repetitions.
+func SortUnique[S ~[]T, T cmp.Ordered](items S) S {
+	slices.Sort(items)
+	return slices.Compact(items)
 }

@@ -40,7 +40,13 @@ func TestAnEmptySliceIsNilAndAnEmptyMapIsNot(t *testing.T) {
 }
 
 func TestAppendNewSkipsAnItemThatIsThere(t *testing.T) {
-	if got := AppendNew(AppendNew([]string{"b"}, "a"), "b"); !reflect.DeepEqual(got, []string{"b", "a"}) {
+	if got := AppendNew([]string{"b"}, "a", "b", "a"); !reflect.DeepEqual(got, []string{"b", "a"}) {
+		t.Errorf("got %v", got)
+	}
+}
+
+func TestSortUniqueDropsRepetitionsThatAreApart(t *testing.T) {
+	if got := SortUnique([]int{3, 1, 3, 2, 1}); !reflect.DeepEqual(got, []int{1, 2, 3}) {
 		t.Errorf("got %v", got)
 	}
 }

@@ -131,8 +131,7 @@ const (
 )
 
 func ignoreAlreadyApplied(err error) error {
-	var m *mysqldriver.MySQLError
-	if errors.As(err, &m) {
+	if m, ok := errors.AsType[*mysqldriver.MySQLError](err); ok {
 		switch m.Number {
 		case tableExists, tableDropped, columnExists, indexExists, alreadyDropped:
 			return nil

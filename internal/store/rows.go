@@ -26,6 +26,11 @@ const (
 // statement, and SQLite runs one prepared statement many times. After an error some of the rows may remain in the
 // transaction.
 func InsertRows(tx *gorm.DB, into string, rows [][]any) error {
+	table, _, _ := strings.Cut(into, " ")
+	return wrap("insert into "+table, insertRows(tx, into, rows))
+}
+
+func insertRows(tx *gorm.DB, into string, rows [][]any) error {
 	if len(rows) == 0 {
 		return nil
 	}

@@ -121,8 +121,7 @@ func networkFault(err error) string {
 
 // Code returns WeChat's errcode in err, or 0 if there is none.
 func Code(err error) int64 {
-	var f *failure
-	if errors.As(err, &f) {
+	if f, ok := errors.AsType[*failure](err); ok {
 		return f.code
 	}
 	return 0

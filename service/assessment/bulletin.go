@@ -5,10 +5,7 @@ import (
 	"errors"
 	"io"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/fault"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/assess"
@@ -27,10 +24,8 @@ func (s *Service) Bulletin(ctx context.Context, caller model.Caller, p assess.Pe
 	if err != nil {
 		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ConductAssessments,
-			model.Object{Type: "assessment", ID: t.ID, AreaCode: t.AreaCode}, "print", "")
-	})
+	err = s.Audit.CommitOn(ctx, caller, model.ConductAssessments,
+		model.Object{Type: "assessment", ID: t.ID, AreaCode: t.AreaCode}, "print", "")
 	if err != nil {
 		return err
 	}

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/assess"
@@ -39,9 +40,7 @@ func (f facts) addFact(code, unit string, num, den int64, route string) {
 	}
 	was := f[code][unit]
 	was.Num, was.Den = was.Num+num, was.Den+den
-	if !slices.Contains(was.shown, route) {
-		was.shown = append(was.shown, route)
-	}
+	was.shown = slicex.AppendNew(was.shown, route)
 	f[code][unit] = was
 }
 

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"slices"
 
 	"gorm.io/gorm"
 
@@ -62,9 +61,7 @@ func newSatisfactionFact(estates []model.Estate, rates map[string]*projects.Rate
 		if r.Survey != nil {
 			route = staffRoutePrefix + "surveys/" + r.Survey.ID + "/results"
 		}
-		if !slices.Contains(f.shown, route) {
-			f.shown = append(f.shown, route)
-		}
+		f.shown = slicex.AppendNew(f.shown, route)
 	}
 	if sum := projects.SumRates(counted...); sum.Valid > 0 {
 		f.Share = assess.Share{Num: sum.Numerator(), Den: sum.Valid}

@@ -10,7 +10,6 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/committee"
 	"gongdi/model/rule/vote"
@@ -95,9 +94,7 @@ func (s *Service) PrintFiling(ctx context.Context, caller model.Caller, e *model
 	if err := document.WriteFiling(w, filing); err != nil {
 		return err
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.RecordManagement, e, "print", "")
-	})
+	return s.Audit.CommitOn(ctx, caller, model.RecordManagement, e, "print", "")
 }
 
 func (s *Service) newFiling(tx *gorm.DB, r *records, f *model.Founding,

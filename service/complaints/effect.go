@@ -183,8 +183,7 @@ func (d *runningStep) decideExtension() error {
 func extendTerm(c *model.Complaint, days int, cal term.Calendar) {
 	c.ExtensionDays, c.DangerDueAt = days, nil
 	if c.MergedDueAt != nil {
-		later := cal.Deadline(*c.MergedDueAt, days, term.OfficeHours{}).At.UTC()
-		c.MergedDueAt = &later
+		c.MergedDueAt = new(cal.Deadline(*c.MergedDueAt, days, term.OfficeHours{}).At.UTC())
 	}
 	setDeadlines(c, cal)
 }

@@ -69,10 +69,8 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		lines = append(lines, line)
 		progress(int64(i+1), total)
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ConductCases, Verb: "export",
-			ObjectType: "complaint", AreaCode: caller.AreaCode})
-	})
+	err = s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.ConductCases, Verb: "export",
+		ObjectType: "complaint", AreaCode: caller.AreaCode})
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/internal/slicex"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
@@ -55,9 +54,7 @@ func (s *Service) PrintHandover(ctx context.Context, caller model.Caller, c *mod
 		}
 		h.Merged = append(h.Merged, report)
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ConductCases, c, "print", "")
-	})
+	err = s.Audit.CommitOn(ctx, caller, model.ConductCases, c, "print", "")
 	if err != nil {
 		return err
 	}

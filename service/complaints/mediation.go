@@ -164,9 +164,7 @@ func (s *Service) PrintAgreement(ctx context.Context, caller model.Caller, c *mo
 	if m.Outcome != model.MediationAgreed {
 		return ErrNoAgreement
 	}
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.MediateCases, c, "print", "")
-	})
+	err := s.Audit.CommitOn(ctx, caller, model.MediateCases, c, "print", "")
 	if err != nil {
 		return err
 	}

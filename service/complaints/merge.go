@@ -129,8 +129,7 @@ func passOnTerm(c model.Complaint, other *model.Complaint, at time.Time, cal ter
 		other.MergedDueAt = &c.DueAt
 	}
 	if c.RobotAfter != nil && other.Status == complaint.Submitted && other.RobotAfter != nil {
-		after := earlierOf(*c.RobotAfter, *other.RobotAfter)
-		other.RobotAfter = &after
+		other.RobotAfter = new(earlierOf(*c.RobotAfter, *other.RobotAfter))
 	}
 	renewTerm(other, at, cal)
 	return marked

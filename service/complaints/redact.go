@@ -7,6 +7,8 @@ import (
 	"unicode"
 
 	"golang.org/x/text/width"
+
+	"gongdi/internal/slicex"
 )
 
 const (
@@ -54,9 +56,7 @@ func (r *redaction) addNames(names ...string) {
 			continue
 		}
 		for _, part := range strings.FieldsFunc(name, func(r rune) bool { return !unicode.IsLetter(r) }) {
-			if !slices.Contains(r.names, part) {
-				r.names = append(r.names, part)
-			}
+			r.names = slicex.AppendNew(r.names, part)
 		}
 	}
 	// The longest comes first, or 王试 would leave the end of 王试兰.

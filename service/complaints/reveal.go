@@ -85,10 +85,8 @@ func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyI
 	if strings.TrimSpace(purpose) == "" {
 		return nil, 0, errPurpose
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "cases",
-			ObjectType: "property", ObjectID: propertyID, Reason: purpose})
-	})
+	err = s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.RevealPerson, Verb: "cases",
+		ObjectType: "property", ObjectID: propertyID, Reason: purpose})
 	if err != nil {
 		return nil, 0, err
 	}

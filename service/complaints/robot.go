@@ -26,8 +26,7 @@ const (
 )
 
 func scheduleRobot(c *model.Complaint, from time.Time) {
-	after := from.Add(robotWait)
-	c.RobotAfter = &after
+	c.RobotAfter = new(from.Add(robotWait))
 }
 
 func cancelRobot(c *model.Complaint) { c.RobotAfter, c.RobotProblem = nil, "" }

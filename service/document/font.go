@@ -8,12 +8,12 @@ import (
 	_ "embed"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 	"sync"
 
 	"github.com/signintech/gopdf"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/roster"
 )
 
@@ -158,9 +158,7 @@ func (f *typeface) replaceUnprintable(text string) (string, []rune) {
 				continue
 			}
 			out.WriteRune(substitute)
-			if !slices.Contains(missing, r) {
-				missing = append(missing, r)
-			}
+			missing = slicex.AppendNew(missing, r)
 		}
 	}
 	return out.String(), missing

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/signintech/gopdf"
@@ -146,9 +145,7 @@ func (s *sheet) skipHeight(height float64) {
 func (s *sheet) printableText(text string) string {
 	clean, missing := s.face.replaceUnprintable(text)
 	for _, r := range missing {
-		if !slices.Contains(s.missing, r) {
-			s.missing = append(s.missing, r)
-		}
+		s.missing = slicex.AppendNew(s.missing, r)
 	}
 	return clean
 }

@@ -172,6 +172,5 @@ func listPapers(a *model.Act) []model.About {
 // Label returns the labels of the homes that the disputed act (存疑事项) concerns, joined with "、".
 func (d *Doubt) Label() string {
 	labels := slicex.Map(d.Acts, func(a model.Act) string { return a.Label })
-	slices.Sort(labels)
-	return strings.Join(slices.Compact(labels), "、")
+	return strings.Join(slicex.SortUnique(labels), "、")
 }

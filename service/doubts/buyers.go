@@ -7,6 +7,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model/rule/title"
 	"gongdi/service/registry"
 	"gongdi/service/voting/authority"
@@ -32,9 +33,7 @@ type buyersBallots map[string]map[string]*title.Finding
 // addHomesTo appends the ballots' homes to a list of home ids, unless it has them.
 func (found buyersBallots) addHomesTo(homes []string) []string {
 	for _, home := range slices.Sorted(maps.Keys(found)) {
-		if !slices.Contains(homes, home) {
-			homes = append(homes, home)
-		}
+		homes = slicex.AppendNew(homes, home)
 	}
 	return homes
 }

@@ -270,8 +270,7 @@ func listDecidedActs(stored []*Doubt) map[string]bool {
 
 func listHomes(acts []model.Act) []string {
 	homes := slicex.Map(acts, func(a model.Act) string { return a.PropertyID })
-	slices.Sort(homes)
-	return slices.Compact(homes)
+	return slicex.SortUnique(homes)
 }
 
 // flawWords maps each reason for disputing a ballot, signature or other act to its Chinese description. Do not reword

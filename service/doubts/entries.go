@@ -100,8 +100,7 @@ func (e *entries) listDeniers(d *Doubt) []string {
 			accounts = append(accounts, e.titles.Of(a.PropertyID).ListDeniers(newTitleAct(a))...)
 		}
 	}
-	slices.Sort(accounts)
-	return slices.Compact(accounts)
+	return slicex.SortUnique(accounts)
 }
 
 func listHomesEverBound(db *gorm.DB, residentID string) ([]string, error) {

@@ -84,9 +84,8 @@ func insertNewKey(ctx context.Context, db *store.DB, v *vault.Vault) error {
 		return err
 	}
 	sealed := v.Encrypt(privateKey, hex.EncodeToString(private.D.FillBytes(make([]byte, 32)))+upgradedMark)
-	return store.Tx(ctx, db, func(tx *gorm.DB) error {
-		return tx.Exec(insertKey, keyName, key.public.PEM(), sealed, toMillisecond(time.Now())).Error
-	})
+	return store.ExecInTx(ctx, db, "store the signing key", insertKey, keyName, key.public.PEM(), sealed,
+		toMillisecond(time.Now()))
 }
 
 // upgradedMark keeps old releases away from a database whose votes are protected by MACs. It is appended to the private

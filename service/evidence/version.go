@@ -165,8 +165,7 @@ func (v Version) Compare(o Version) int {
 func (l BallotLine) inCanonicalForm() BallotLine {
 	l.CastAt = toMillisecond(l.CastAt)
 	if l.ReceivedAt != nil {
-		received := toMillisecond(*l.ReceivedAt)
-		l.ReceivedAt = &received
+		l.ReceivedAt = new(toMillisecond(*l.ReceivedAt))
 	}
 	if l.Items == nil {
 		l.Items = []string{}

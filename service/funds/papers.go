@@ -91,10 +91,8 @@ func (s *Service) StaffNames(tx *gorm.DB) (map[string]string, error) {
 // subject.
 func (s *Service) RecordExport(ctx context.Context, caller model.Caller, right model.Right, thing model.About,
 	area string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: right, Verb: "export", ObjectType: thing.Type,
-			ObjectID: thing.ID, AreaCode: area})
-	})
+	return s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: right, Verb: "export", ObjectType: thing.Type,
+		ObjectID: thing.ID, AreaCode: area})
 }
 
 // BuildPledgeList returns the printable list of pledges to a lift or estate (认缴清单), with owners' names masked, and

@@ -5,10 +5,7 @@ import (
 	"fmt"
 	"math/big"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/slicex"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
@@ -24,9 +21,7 @@ func (s *Service) RecordSharesExport(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return from, err
 	}
-	return from, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ReadLifts, p, "export", "")
-	})
+	return from, s.Audit.CommitOn(ctx, caller, model.ReadLifts, p, "export", "")
 }
 
 // Paper returns the content of the plan version's printed documents, such as the cost agreement (费用分摊协议) and the

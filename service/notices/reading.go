@@ -23,8 +23,7 @@ func (s *Service) audiencesOf(tx *gorm.DB, residentID string) ([]string, error) 
 	for _, h := range homes {
 		audiences = append(audiences, h.Scopes()...)
 	}
-	slices.Sort(audiences)
-	return slices.Compact(audiences), err
+	return slicex.SortUnique(audiences), err
 }
 
 const noticesForHomes = `FROM notices WHERE ` + toAudiences + ` AND stage = 'published' AND published_at <= ?

@@ -180,9 +180,7 @@ func (s *Service) PrintReview(ctx context.Context, caller model.Caller, v *View,
 	if err != nil {
 		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.RevealPerson, &v.Project, "print", "居民代表验收意见表")
-	})
+	err = s.Audit.CommitOn(ctx, caller, model.RevealPerson, &v.Project, "print", "居民代表验收意见表")
 	if err != nil {
 		return err
 	}

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/workbook"
@@ -290,10 +288,8 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 	if total > mostRows {
 		return ErrLedgerLong
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.ExportProjects, Verb: "export",
-			ObjectType: "project", AreaCode: caller.AreaCode})
-	})
+	err = s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.ExportProjects, Verb: "export",
+		ObjectType: "project", AreaCode: caller.AreaCode})
 	if err != nil {
 		return err
 	}

@@ -2,7 +2,6 @@ package projects
 
 import (
 	"context"
-	"slices"
 
 	"gongdi/internal/slicex"
 	"gongdi/model"
@@ -66,8 +65,7 @@ func (s *Service) FindStages(ctx context.Context, views []View) (map[string]proj
 		return stages, nil
 	}
 	estateIDs := slicex.Map(views, func(v View) string { return v.EstateID })
-	slices.Sort(estateIDs)
-	records, _, err := s.readRecords(ctx, slices.Compact(estateIDs))
+	records, _, err := s.readRecords(ctx, slicex.SortUnique(estateIDs))
 	if err != nil {
 		return nil, err
 	}

@@ -5,9 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"gorm.io/gorm"
-
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	rule "gongdi/model/rule/roster"
@@ -46,10 +43,8 @@ func (s *Service) FindPeople(ctx context.Context, caller model.Caller, q string,
 			}
 		}
 	}
-	return out, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.Search, Verb: "people", ObjectType: "owner",
-			AreaCode: caller.AreaCode})
-	})
+	return out, s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.Search, Verb: "people", ObjectType: "owner",
+		AreaCode: caller.AreaCode})
 }
 
 // A lookUp is an SQL condition that searches for owners by name or number, with its arguments: HMACs of the search

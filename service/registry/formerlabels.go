@@ -1,7 +1,6 @@
 package registry
 
 import (
-	"fmt"
 	"time"
 
 	"gorm.io/gorm"
@@ -17,10 +16,7 @@ func AddFormerLabels(tx *gorm.DB, endingID string, at time.Time, labels ...model
 	for i := range labels {
 		labels[i].ID, labels[i].EndingID, labels[i].At = store.NewID(), endingID, at
 	}
-	if err := store.InsertAll(tx, labels); err != nil {
-		return fmt.Errorf("store former labels: %w", err)
-	}
-	return nil
+	return store.InsertAll(tx, labels)
 }
 
 // FormerLabelsIn returns the former labels of an estate's buildings, stairwells and homes, the newest first. Another

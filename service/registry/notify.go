@@ -1,8 +1,6 @@
 package registry
 
-import (
-	"gongdi/service/support/messages"
-)
+import "gongdi/service/support/messages"
 
 // The kinds of message that residents get about the links between accounts and homes (绑定).
 const (

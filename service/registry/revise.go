@@ -91,8 +91,5 @@ func SaveRevisions(tx *gorm.DB, revisions []*Revision) error {
 	if err := UpdateRows(tx, homes); err != nil {
 		return fmt.Errorf("change homes: %w", err)
 	}
-	if err := store.InsertAll(tx, history); err != nil {
-		return fmt.Errorf("keep the history of homes: %w", err)
-	}
-	return nil
+	return store.InsertAll(tx, history)
 }

@@ -109,8 +109,7 @@ func (t *AuditTrail) readNames(ctx context.Context, kind string, ids []string) (
 	if objectNames[kind] == "" {
 		return names, nil
 	}
-	slices.Sort(ids)
-	for some := range slices.Chunk(slices.Compact(ids), 500) {
+	for some := range slices.Chunk(slicex.SortUnique(ids), 500) {
 		found, err := store.ReadNames(t.DB.Read(ctx), "SELECT id, name FROM ("+objectNames[kind]+") n WHERE id IN ?", some)
 		if err != nil {
 			return nil, fmt.Errorf("name the audit log's objects of type %s: %w", kind, err)

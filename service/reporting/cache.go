@@ -13,6 +13,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/support/figurelog"
 )
@@ -168,9 +169,7 @@ func newStreetFigures(all []*figures) *streetFigures {
 			continue
 		}
 		s.estates++
-		if !slices.Contains(s.criteria, f.Estate.Criteria) {
-			s.criteria = append(s.criteria, f.Estate.Criteria)
-		}
+		s.criteria = slicex.AppendNew(s.criteria, f.Estate.Criteria)
 	}
 	return s
 }

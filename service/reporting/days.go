@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -72,13 +71,9 @@ func (s *Service) SaveSums(ctx context.Context, area string, day quantity.Date, 
 		return fmt.Errorf("keep the day of area %s: %w", area, err)
 	}
 	row := model.OverviewDay{AreaCode: area, Day: day, Figures: string(text), At: s.Now()}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&row).Error
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return store.CreateIfMissing(tx, "keep the day of area "+area, &row)
 	})
-	if err != nil {
-		return fmt.Errorf("keep the day of area %s: %w", area, err)
-	}
-	return nil
 }
 
 // DayFigures is the snapshot of an area's overview figures for one day, normally taken soon after that day ends.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/doubts"
@@ -75,9 +76,7 @@ func (s *Service) PlanHomeScreen(ctx context.Context, residentID string,
 }
 
 func (h *HomeScreen) addHome(tie binding.View) {
-	if !slices.Contains(h.Estates, tie.EstateID) {
-		h.Estates = append(h.Estates, tie.EstateID)
-	}
+	h.Estates = slicex.AppendNew(h.Estates, tie.EstateID)
 	if tie.UnitID != "" {
 		h.Units = append(h.Units, tie.UnitID)
 	}

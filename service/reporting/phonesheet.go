@@ -11,7 +11,6 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
-	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/document"
 	"gongdi/service/registry"
@@ -53,10 +52,8 @@ func (s *Service) PrintPhoneSheet(ctx context.Context, caller model.Caller, at *
 	if sheet.From, err = s.newProvenance(ctx, caller); err != nil {
 		return err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.EditRegistry, Verb: "phone_sheet",
-			ObjectType: "estate", ObjectID: at.ID, AreaCode: at.AreaCode})
-	})
+	err = s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.EditRegistry, Verb: "phone_sheet",
+		ObjectType: "estate", ObjectID: at.ID, AreaCode: at.AreaCode})
 	if err != nil {
 		return err
 	}

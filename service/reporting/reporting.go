@@ -8,8 +8,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"gorm.io/gorm"
-
 	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
@@ -79,8 +77,6 @@ func (s *Service) newProvenance(ctx context.Context, caller model.Caller) (model
 // recordExport records a document's export in the audit log, before the document is sent.
 func (s *Service) recordExport(ctx context.Context, caller model.Caller, right model.Right, verb, area,
 	objectID string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: right, Verb: verb, ObjectType: "report",
-			ObjectID: objectID, AreaCode: area})
-	})
+	return s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: right, Verb: verb, ObjectType: "report",
+		ObjectID: objectID, AreaCode: area})
 }

@@ -132,7 +132,5 @@ func (s *Service) dropStale(ctx context.Context) error {
 	if stale == 0 {
 		return nil
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return store.Exec(tx, "drop stale drafts", "DELETE "+staleMark, now)
-	})
+	return store.ExecInTx(ctx, s.DB, "drop stale drafts", "DELETE "+staleMark, now)
 }

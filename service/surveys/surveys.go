@@ -117,9 +117,7 @@ func (s *Service) changeSurvey(ctx context.Context, caller model.Caller, id, ver
 
 // recordAccess records in the audit log, in a transaction of its own, that the caller read or exported answers.
 func (s *Service) recordAccess(ctx context.Context, caller model.Caller, v *model.Survey, verb, reason string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.RecordOn(ctx, tx, caller, model.ExportSurveys, v, verb, reason)
-	})
+	return s.Audit.CommitOn(ctx, caller, model.ExportSurveys, v, verb, reason)
 }
 
 // mostFindings is the maximum number of invalid fields that one error lists.

@@ -31,8 +31,7 @@ func (s *Service) flagRemark(v *model.Survey, row, earlier *model.SurveyResponse
 	if err != nil || !remark.Dissatisfied && len(remark.Words) == 0 {
 		return err
 	}
-	since := row.UpdatedAt
-	row.UnreadSince = &since
+	row.UnreadSince = new(row.UpdatedAt)
 	if earlier == nil {
 		return nil
 	}

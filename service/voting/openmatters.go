@@ -163,9 +163,7 @@ func (w unfinishedWork) gatherPapers(code way.MatterCode) way.Matter {
 		}
 		voters[p.VoterID] = true
 		matter.Homes = append(matter.Homes, p.Label)
-		if !slices.Contains(matter.StaffIDs, p.StaffID) {
-			matter.StaffIDs = append(matter.StaffIDs, p.StaffID)
-		}
+		matter.StaffIDs = slicex.AppendNew(matter.StaffIDs, p.StaffID)
 	}
 	matter.Count = len(voters)
 	return matter
@@ -177,9 +175,7 @@ func (w unfinishedWork) gatherCorrections() way.Matter {
 		for _, change := range c.Changes {
 			matter.Homes = append(matter.Homes, change.Label)
 		}
-		if !slices.Contains(matter.StaffIDs, c.ProposedBy) {
-			matter.StaffIDs = append(matter.StaffIDs, c.ProposedBy)
-		}
+		matter.StaffIDs = slicex.AppendNew(matter.StaffIDs, c.ProposedBy)
 	}
 	return matter
 }

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -44,13 +43,9 @@ func HasHeartbeat(ctx context.Context, db *store.DB) (bool, error) {
 }
 
 func (s *Service) storeHeartbeat(ctx context.Context, at time.Time) error {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{UpdateAll: true}).Create(&heartbeat{Name: "server", SeenAt: at}).Error
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return store.Upsert(tx, "note that a server runs", &heartbeat{Name: "server", SeenAt: at})
 	})
-	if err != nil {
-		return fmt.Errorf("note that a server runs: %w", err)
-	}
-	return nil
 }
 
 // StartHeartbeat checks whether the service was down, and stores the heartbeat: the time at which a server last ran. A
@@ -132,11 +127,7 @@ func (s *Service) DetectOutage(request context.Context) error {
 // kept. Otherwise now is always stored, even if the clock was set back.
 func (s *Service) advanceHeartbeat(ctx context.Context, seen, now time.Time) error {
 	const advance = "UPDATE heartbeats SET seen_at = ? WHERE name = 'server' AND (seen_at = ? OR seen_at < ?)"
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return tx.Exec(advance, now, seen.UTC(), now).Error })
-	if err != nil {
-		return fmt.Errorf("advance the heartbeat: %w", err)
-	}
-	return nil
+	return store.ExecInTx(ctx, s.DB, "advance the heartbeat", advance, now, seen.UTC(), now)
 }
 
 // detachContext returns a context with a five-minute timeout that keeps only the request's audit details. It is for

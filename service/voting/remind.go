@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
@@ -141,13 +140,9 @@ func (s *Service) insertDueReminders(ctx context.Context, motions []model.Motion
 	if len(rows) == 0 {
 		return nil
 	}
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Clauses(clause.OnConflict{DoNothing: true}).Create(&rows).Error
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		return store.CreateIfMissing(tx, "store the due reminders", &rows)
 	})
-	if err != nil {
-		return fmt.Errorf("let word of motions fall due: %w", err)
-	}
-	return nil
 }
 
 func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminder) (more bool, err error) {

@@ -89,9 +89,7 @@ type pollHome struct {
 func (s *Service) readPollHomes(db *gorm.DB, motionID string, answers []*answer) (map[string]pollHome, error) {
 	var ids []string
 	for _, a := range answers {
-		if !slices.Contains(ids, a.PropertyID) {
-			ids = append(ids, a.PropertyID)
-		}
+		ids = slicex.AppendNew(ids, a.PropertyID)
 	}
 	owners, err := roll.ListOwners(db, s.Vault, motionID, ids)
 	if err != nil {

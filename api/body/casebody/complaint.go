@@ -131,8 +131,7 @@ func Case(c *model.Complaint, estate string, now time.Time) CaseBody {
 		body.Unchecked = newUncheckedReports(c.Unchecked)
 	}
 	if c.HasRating() {
-		resolved := c.Resolved
-		body.Resolved = &resolved
+		body.Resolved = new(c.Resolved)
 	}
 	return body
 }

@@ -79,11 +79,7 @@ func (h *handlers) answerWithPage(ctx context.Context, e *model.Estate, err erro
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.Committees.ReadPage(ctx, e)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*p), nil
+	return api.AnswerWith(h.Committees.ReadPage(ctx, e))
 }
 
 func (h *handlers) showPage(ctx context.Context, e *model.Estate, _ *api.IDPath) (*page, error) {

@@ -190,8 +190,7 @@ func (f CaseFilter) toFilter() (complaints.Filter, error) {
 		Work: f.Work, Query: f.Query,
 	}
 	if f.Overdue != "" {
-		overdue := f.Overdue == "true"
-		out.Overdue = &overdue
+		out.Overdue = new(f.Overdue == "true")
 	}
 	var err error
 	if out.From, err = staff.ParseOptionalDate("query.from", f.From); err != nil {

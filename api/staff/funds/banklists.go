@@ -233,9 +233,5 @@ func (h *handlers) bookBankList(ctx context.Context, bankList *model.BankList, i
 		}
 		choices = append(choices, choice)
 	}
-	out, err := h.Bank.EnterStatementRows(ctx, api.Caller(ctx), bankList, choices)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*out), nil
+	return api.AnswerWith(h.Bank.EnterStatementRows(ctx, api.Caller(ctx), bankList, choices))
 }

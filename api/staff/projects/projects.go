@@ -325,8 +325,7 @@ func projectOf(v projects.View) projectBody {
 		b.ZonePayment = &zonePayment{Paid: paid.Share, Given: paid.IsGiven, On: paid.On, Stale: paid.IsStale}
 	}
 	if v.Fund != model.FundUnknown {
-		there := v.Fund == model.HasFund
-		b.HasFund = &there
+		b.HasFund = new(v.Fund == model.HasFund)
 	}
 	for _, g := range model.MoneyGroups {
 		received, isBooked := v.Received[g.Group]

@@ -57,8 +57,7 @@ func (h *handlers) changeEstate(ctx context.Context, in *struct {
 }) (*api.Body[estateDatesBody], error) {
 	d := registry.Dates{BuiltYear: in.Body.BuiltYear, Reason: in.Body.Reason}
 	if in.Body.AcceptedOn != nil {
-		day := quantity.Date(*in.Body.AcceptedOn)
-		d.AcceptedOn = &day
+		d.AcceptedOn = new(quantity.Date(*in.Body.AcceptedOn))
 	}
 	change := registry.EstateChange{
 		Dates: d, Name: in.Body.Name, AreaCode: in.Body.AreaCode, Request: in.Body.ToRequest("", in.ID, "", nil),

@@ -24,11 +24,7 @@ type verifiedBinding struct {
 }
 
 func (h *handlers) openBinding(ctx context.Context, in *api.IDPath) (*api.Body[binding.RequestDetails], error) {
-	file, err := h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*file), nil
+	return api.AnswerWith(h.Bindings.ReadRequestDetails(ctx, api.Caller(ctx), in.ID))
 }
 
 func (h *handlers) showTitlePhoto(ctx context.Context, in *filePath) (*api.File, error) {

@@ -154,8 +154,7 @@ func newAssessedBody(l assessment.Line) assessedBody {
 		b.Rank = &l.Place
 	}
 	if l.Measured > 0 {
-		reached := api.Hundredths(l.Result().Percent())
-		b.Reached = &reached
+		b.Reached = new(api.Hundredths(l.Result().Percent()))
 	}
 	for _, m := range l.Marks {
 		if m.Indicator == "" {
@@ -175,8 +174,7 @@ func newAssessedBody(l assessment.Line) assessedBody {
 			one.Evidence.ShownBy = strings.Split(m.Routes, "\n")
 		}
 		if share.Known() {
-			value := api.Hundredths(m.Percent())
-			one.Value = &value
+			one.Value = new(api.Hundredths(m.Percent()))
 		}
 		b.Indicators = append(b.Indicators, one)
 	}

@@ -84,9 +84,5 @@ func (h *handlers) doorPlan(ctx context.Context, m *model.Motion, in *struct {
 	api.IDPath
 	Building string `query:"building" maxLength:"64" doc:"the building to show; defaults to the first building, and * returns all that the caller may see"`
 }) (*api.Body[doors.Plan], error) {
-	plan, err := h.Voting.Doors.Plan(ctx, api.Caller(ctx), m, in.Building)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*plan), nil
+	return api.AnswerWith(h.Voting.Doors.Plan(ctx, api.Caller(ctx), m, in.Building))
 }

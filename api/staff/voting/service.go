@@ -154,11 +154,7 @@ func (h *handlers) listService(ctx context.Context, m *model.Motion, in *struct 
 
 func (h *handlers) previewAnnouncement(ctx context.Context, m *model.Motion,
 	_ *api.IDPath) (*api.Body[doors.AnnouncementDraft], error) {
-	draft, err := h.Voting.Doors.PreviewAnnouncement(ctx, m)
-	if err != nil {
-		return nil, err
-	}
-	return api.Answer(*draft), nil
+	return api.AnswerWith(h.Voting.Doors.PreviewAnnouncement(ctx, m))
 }
 
 func (h *handlers) announceUnserved(ctx context.Context, m *model.Motion, in *struct {

@@ -1,6 +1,6 @@
 package roster
 
-import "slices"
+import "gongdi/internal/slicex"
 
 // The registry may hold labels that are not normalised, such as stairwell 1门, building 1-01栋 or room A01. A query is
 // therefore compared in each of its spellings.
@@ -25,6 +25,5 @@ func listSpellings(typed, normal, withZeros string) []string {
 		return nil
 	}
 	all := []string{normal, withZeros, foldLabel(typed), typed}
-	slices.Sort(all)
-	return slices.Compact(all)
+	return slicex.SortUnique(all)
 }

@@ -125,9 +125,7 @@ func (o *openPledges) proposePledges(m *model.BankMovement, payer, words string,
 	found := map[*openPledge][]Reason{}
 	say := func(why Reason, of []*openPledge) {
 		for _, p := range of {
-			if !slices.Contains(found[p], why) {
-				found[p] = append(found[p], why)
-			}
+			found[p] = slicex.AppendNew(found[p], why)
 		}
 	}
 	n := o.readNote(m, payer, words)

@@ -58,8 +58,7 @@ func (e *bankEntry) newFinding(column int, code, message string) Finding {
 // leaveOut excludes the row from the import with an error. Only the row's first error is kept.
 func (e *bankEntry) leaveOut(column int, code, message string) {
 	if e.fault == nil {
-		f := e.newFinding(column, code, message)
-		e.fault = &f
+		e.fault = new(e.newFinding(column, code, message))
 	}
 }
 

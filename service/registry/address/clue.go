@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"gongdi/internal/slicex"
 	rule "gongdi/model/rule/roster"
 )
 
@@ -75,8 +76,7 @@ func (m Matcher) Clues(above MatchLevel) []Clue {
 			}
 		}
 	}
-	slices.Sort(clues)
-	return slices.Compact(clues)
+	return slicex.SortUnique(clues)
 }
 
 // LastNumbers returns the room numbers that the end of a typed address may mean, such as "2" and "302" for the text
@@ -93,6 +93,5 @@ func (q *Query) LastNumbers() []string {
 			numbers = append(numbers, r.Name, fmt.Sprintf("%d%02s", r.Floor, r.Name))
 		}
 	}
-	slices.Sort(numbers)
-	return slices.Compact(numbers)
+	return slicex.SortUnique(numbers)
 }

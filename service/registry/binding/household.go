@@ -101,10 +101,8 @@ func (s *Service) ShowHouseholdRequest(ctx context.Context, caller model.Caller,
 		return nil, fmt.Errorf("read binding %s: %w", id, err)
 	}
 	request.PhoneMasked = rule.MaskPhone(phone)
-	return request, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
-			ObjectType: "binding", ObjectID: id, AreaCode: request.AreaCode})
-	})
+	return request, s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
+		ObjectType: "binding", ObjectID: id, AreaCode: request.AreaCode})
 }
 
 // AnswerHouseholdRequest confirms or rejects the binding request of a tenant or relative for a home that the caller

@@ -2,10 +2,10 @@ package binding
 
 import (
 	"fmt"
-	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -29,9 +29,7 @@ JOIN bindings f ON f.id = b.source_id WHERE b.resident_id = ? ORDER BY b.id`, re
 	homes := []string{propertyID}
 	for i := 0; i < len(homes); i++ {
 		for _, home := range neighbours[homes[i]] {
-			if !slices.Contains(homes, home) {
-				homes = append(homes, home)
-			}
+			homes = slicex.AppendNew(homes, home)
 		}
 	}
 	return homes, nil

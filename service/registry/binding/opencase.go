@@ -116,8 +116,6 @@ func (s *Service) LogReading(ctx context.Context, caller model.Caller, id, what 
 	if err := s.DB.Read(ctx).Raw(placeOfBinding, id).Scan(&place).Error; err != nil {
 		return fmt.Errorf("find the area of binding %s: %w", id, err)
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
-			ObjectType: "binding", ObjectID: id, AreaCode: place.AreaCode, Reason: "核对身份：" + what})
-	})
+	return s.Audit.Commit(ctx, audit.Entry{Actor: caller, Right: model.DecideBindings, Verb: "read",
+		ObjectType: "binding", ObjectID: id, AreaCode: place.AreaCode, Reason: "核对身份：" + what})
 }

@@ -101,7 +101,5 @@ func (s *Service) warnOwners(tx *gorm.DB, b *model.Binding, label string) error 
 
 // ForgetTries deletes the failed binding attempts that are too old to count.
 func (s *Service) ForgetTries(ctx context.Context) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return store.Exec(tx, "forget wrong tries", "DELETE FROM binding_tries WHERE at < ?", s.triesCountFrom())
-	})
+	return store.ExecInTx(ctx, s.DB, "forget wrong tries", "DELETE FROM binding_tries WHERE at < ?", s.triesCountFrom())
 }

@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/service/registry"
 	"gongdi/service/support/figurelog"
 )
@@ -80,8 +81,7 @@ func (r removal) deletePlaces(table string, ids []string, columns ...string) err
 // deleteEmpty deletes those of the given places that have no children, such as stairwells without homes. The argument
 // inner names the children's table, and column names their foreign key.
 func (r removal) deleteEmpty(table, column, inner string, ids []string) error {
-	slices.Sort(ids)
-	for some := range slices.Chunk(slices.Compact(ids), registry.BatchSize) {
+	for some := range slices.Chunk(slicex.SortUnique(ids), registry.BatchSize) {
 		var empty []string
 		if err := r.tx.Raw("SELECT id FROM "+table+" WHERE id IN ? AND id NOT IN (SELECT "+column+" FROM "+inner+
 			" WHERE "+column+" IN ?)", some, some).Scan(&empty).Error; err != nil {
@@ -111,9 +111,7 @@ func (r removal) deleteHomes(column, value string, with ...string) (estates []st
 	var homes, units, buildings []string
 	for _, h := range rows {
 		homes, units, buildings = append(homes, h.ID), append(units, h.UnitID), append(buildings, h.BuildingID)
-		if !slices.Contains(estates, h.EstateID) {
-			estates = append(estates, h.EstateID)
-		}
+		estates = slicex.AppendNew(estates, h.EstateID)
 	}
 	if err := r.deletePlaces("properties", homes, "property_id"); err != nil {
 		return nil, err

@@ -117,8 +117,7 @@ func (s *estateImport) removeReplaced(replaced []*storedHome) error {
 			}
 		}
 	}
-	slices.Sort(units)
-	return s.removeUnused(slices.Compact(units))
+	return s.removeUnused(slicex.SortUnique(units))
 }
 
 func (s *estateImport) removeUnused(units []string) error {

@@ -168,10 +168,7 @@ func (st *storedEstate) insertPlaces(tx *gorm.DB) error {
 	if err := store.InsertAll(tx, st.newBuildings); err != nil {
 		return fmt.Errorf("add buildings: %w", err)
 	}
-	if err := store.InsertAll(tx, st.newUnits); err != nil {
-		return fmt.Errorf("add units: %w", err)
-	}
-	return nil
+	return store.InsertAll(tx, st.newUnits)
 }
 
 // count accumulates an estate's statistics for the import report. A home that lacks a floor area or an owner, or has an

@@ -158,10 +158,7 @@ func (r *answering) insertAnswer(rows ...model.RollAnswer) error {
 	}
 	slices.Sort(labels)
 	r.log = append(r.log, words+KindWords[rows[0].Kind]+"："+strings.Join(labels, "、"))
-	if err := store.InsertAll(r.tx, rows); err != nil {
-		return fmt.Errorf("store a roll answer: %w", err)
-	}
-	return nil
+	return store.InsertAll(r.tx, rows)
 }
 
 // reasonLimit is the length of the reason in an audit entry, in characters.

@@ -208,9 +208,7 @@ func (s *Service) isUnderWay(b model.Backup) bool {
 }
 
 func (s *Service) renew(ctx context.Context, number int64) {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("UPDATE backups SET alive_at = ? WHERE number = ?", s.now(), number).Error
-	})
+	err := store.ExecInTx(ctx, s.DB, "renew a backup", "UPDATE backups SET alive_at = ? WHERE number = ?", s.now(), number)
 	if err != nil && ctx.Err() == nil {
 		slog.WarnContext(ctx, "note that the backup is running", "error", err)
 	}

@@ -77,11 +77,8 @@ func (s *Service) Seed(ctx context.Context) error {
 		if err := tx.Raw(holidaysFrom, firstYear).Scan(&stored).Error; err != nil {
 			return fmt.Errorf("read the holidays: %w", err)
 		}
-		rows := listMissingHolidays(stored)
-		if len(rows) > 0 {
-			if err := tx.CreateInBatches(rows, 200).Error; err != nil {
-				return err
-			}
+		if err := tx.CreateInBatches(listMissingHolidays(stored), 200).Error; err != nil {
+			return err
 		}
 		return s.recompute(ctx, tx)
 	})

@@ -10,6 +10,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -63,8 +64,7 @@ func (d *Directory) ListActiveCodes() []string {
 			codes = append(codes, row.Code)
 		}
 	}
-	slices.Sort(codes)
-	return slices.Compact(codes)
+	return slicex.SortUnique(codes)
 }
 
 // IsActive reports whether a code is that of a department which is not retired.

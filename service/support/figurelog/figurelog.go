@@ -71,10 +71,7 @@ func RecordDelta(tx *gorm.DB, of Subject, delta string) error {
 }
 
 func insertChanges(tx *gorm.DB, rows ...[]any) error {
-	if err := store.InsertRows(tx, intoLog, rows); err != nil {
-		return fmt.Errorf("note that figures change: %w", err)
-	}
-	return nil
+	return store.InsertRows(tx, intoLog, rows)
 }
 
 // ListSubjects returns the objects of the given kinds, such as motions, whose statistics must be recomputed because

@@ -33,8 +33,7 @@ func CheckFirstAccounts(accounts []NewStaff) error {
 			err = ErrUsernameTaken.At("body.username", "三个账号的用户名不能相同")
 		}
 		taken[n.Username] = true
-		var refusal *fault.Error
-		if errors.As(err, &refusal) {
+		if refusal, ok := errors.AsType[*fault.Error](err); ok {
 			moved := fault.New(refusal.Kind, refusal.Code, refusal.Detail)
 			for _, f := range refusal.Fields {
 				moved = moved.At(strings.Replace(f.Location, "body", fmt.Sprintf("body.accounts[%d]", i), 1), f.Message)

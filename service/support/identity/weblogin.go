@@ -5,7 +5,6 @@ import (
 	"crypto/rand"
 	"crypto/subtle"
 	"errors"
-	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -102,17 +101,13 @@ func (s *Service) redeemWebCode(ctx context.Context, state, code string, pass *N
 
 // useLoginState marks an OAuth state as used. It returns ErrLoginState if any replica has used the state before.
 func (s *Service) useLoginState(ctx context.Context, state, tokenHash string, until time.Time) error {
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("INSERT INTO used_login_states (state_hash, expires_at, token_hash, repeat_until) VALUES (?, ?, ?, ?)",
-			digestOf(state).String(), until.UTC(), tokenHash, s.Now().Add(callbackTimeout)).Error
-	})
+	err := store.ExecInTx(ctx, s.DB, "use a log-in state",
+		"INSERT INTO used_login_states (state_hash, expires_at, token_hash, repeat_until) VALUES (?, ?, ?, ?)",
+		digestOf(state).String(), until.UTC(), tokenHash, s.Now().Add(callbackTimeout))
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
 		return ErrLoginState
 	}
-	if err != nil {
-		return fmt.Errorf("use a log-in state: %w", err)
-	}
-	return nil
+	return err
 }
 
 // deleteLoginStates deletes used OAuth states that have been expired for so long that no replica accepts them, even one

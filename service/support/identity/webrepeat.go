@@ -50,14 +50,9 @@ func (s *Service) recordOutcome(ctx context.Context, state string, failure error
 	} else if errors.Is(failure, wechat.ErrSnapshot) {
 		outcome = outcomeSnapshot
 	}
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		return tx.Exec("UPDATE used_login_states SET outcome = ?, repeat_until = ? WHERE state_hash = ?",
-			outcome, s.Now().Add(repeatLife), digestOf(state).String()).Error
-	})
-	if err != nil {
-		return fmt.Errorf("record the outcome of a log-in: %w", err)
-	}
-	return nil
+	return store.ExecInTx(ctx, s.DB, "record the outcome of a log-in",
+		"UPDATE used_login_states SET outcome = ?, repeat_until = ? WHERE state_hash = ?",
+		outcome, s.Now().Add(repeatLife), digestOf(state).String())
 }
 
 const findFirstCallback = `SELECT u.token_hash, u.outcome, u.repeat_until, COALESCE(s.id, '') AS session_id,

@@ -97,12 +97,8 @@ func SendAll(tx *gorm.DB, all []model.InboxMessage) error {
 		rows[i] = []any{m.ID, m.ResidentID, m.StaffID, m.Kind, m.AboutType, m.AboutID, text, m.Asks, m.At,
 			m.PushAfter, m.PushUntil, m.PushFields, m.PushUrgent}
 	}
-	err := store.InsertRows(tx, `resident_tidings (id, resident_id, staff_id, kind, about_type, about_id, text, asks, at,
+	return store.InsertRows(tx, `resident_tidings (id, resident_id, staff_id, kind, about_type, about_id, text, asks, at,
 push_after, push_until, push_fields, push_urgent)`, rows)
-	if err != nil {
-		return fmt.Errorf("store messages about %s %s: %w", all[0].AboutType, all[0].AboutID, err)
-	}
-	return nil
 }
 
 const (
@@ -131,8 +127,7 @@ func (n Notification) newMessage(at time.Time) model.InboxMessage {
 		At:   at, PushAfter: &at, PushFields: n.pushFields(), PushUrgent: n.Urgent,
 	}
 	if !n.Until.IsZero() {
-		until := n.Until.UTC()
-		message.PushUntil = &until
+		message.PushUntil = new(n.Until.UTC())
 	}
 	return message
 }

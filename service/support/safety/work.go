@@ -97,8 +97,7 @@ func (s *Service) leaseCheck(ctx context.Context, id string) (c *model.SafetyChe
 		}
 		now.Tries++
 		now.NextAt = new(s.Now().Add(lease))
-		taken := *now
-		c = &taken
+		c = new(*now)
 		return true
 	})
 	if err != nil || c == nil {

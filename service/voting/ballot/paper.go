@@ -230,8 +230,7 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 	}
 	received := p.ReceivedAt
 	if received != nil {
-		at := store.Millisecond(*received)
-		received = &at
+		received = new(store.Millisecond(*received))
 	}
 	return model.Ballot{
 		MotionID: p.MotionID, VoterID: p.VoterID, Version: row.Version + 1, ID: store.NewID(),

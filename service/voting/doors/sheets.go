@@ -214,9 +214,7 @@ func (v *sheetVoter) toPrinted(code string, names map[string][]string, notes map
 	for _, h := range v.homes {
 		printed.Homes = append(printed.Homes, document.PaperHome{Label: h.Label, Area: h.Area})
 		for _, name := range names[h.PropertyID] {
-			if !slices.Contains(printed.Owners, name) {
-				printed.Owners = append(printed.Owners, name)
-			}
+			printed.Owners = slicex.AppendNew(printed.Owners, name)
 		}
 	}
 	return printed

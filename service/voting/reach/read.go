@@ -103,7 +103,7 @@ func (f *homeFacts) addHome(v *Voter, p model.RollProperty) {
 	if !home.Sold {
 		home.Occupancy = present.Occupancy
 	}
-	v.Homes, v.Residents = append(v.Homes, home), appendNew(v.Residents, f.residents[p.PropertyID]...)
+	v.Homes, v.Residents = append(v.Homes, home), slicex.AppendNew(v.Residents, f.residents[p.PropertyID]...)
 	for _, o := range present.Owners {
 		if slices.Contains(buyers, o.ID) {
 			continue

@@ -84,12 +84,3 @@ func (v *Voter) Label() string {
 	labels := slicex.Map(v.Homes, func(h Home) string { return h.Label })
 	return strings.Join(labels, "、")
 }
-
-func appendNew(list []string, values ...string) []string {
-	for _, value := range values {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
-}

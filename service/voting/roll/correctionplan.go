@@ -137,8 +137,7 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 // read.
 func (s *Service) sameAsProposed(tx *gorm.DB, m *model.Motion, c *model.RollCorrection) (*correctionPlan, error) {
 	plan, err := s.planCorrection(tx, m, homesIn(c.Changes))
-	var refused *fault.Error
-	if errors.As(err, &refused) {
+	if _, ok := errors.AsType[*fault.Error](err); ok {
 		return nil, ErrCorrectionOutdated
 	}
 	if err != nil {
