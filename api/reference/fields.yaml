@@ -159,7 +159,7 @@ schemas:
     floor: 楼层，不详时为 null
     room: 房号
     use: 用途，如 residential 住宅；不详时为空
-  Post-me-bindingsRequest:
+  RegistryBindRequest:
     name: 姓名；手机号与名册一致时可以不传
     id_last6: 证件号码的后六位
     phone_code: 微信手机号按钮返回的 code

@@ -6,7 +6,7 @@ import { Refusal } from '../api/refusal'
 import FormDialog from '../parts/FormDialog.vue'
 
 // Assigns several accepted cases at once. Those that fail stay in the form, each with its cause.
-const emit = defineEmits<{ close: []; assigned: [results: Schema['StaffBulkBody'][]] }>()
+const emit = defineEmits<{ close: []; assigned: [results: Schema['ComplaintsAssignmentResult'][]] }>()
 const waiting = useQuery(async () => {
   const lists = await Promise.all(
     (['accepted', 'returned'] as const).map((status) =>

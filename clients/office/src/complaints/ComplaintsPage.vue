@@ -61,8 +61,8 @@ function step(by: number) {
 const may = (right: string) => session.member!.rights.includes(right)
 const assigning = ref(false)
 const assignments = ref(0) // the open case is read anew after each
-const handovers = ref<Schema['StaffBulkBody'][]>([])
-function assigned(results: Schema['StaffBulkBody'][]) {
+const handovers = ref<Schema['ComplaintsAssignmentResult'][]>([])
+function assigned(results: Schema['ComplaintsAssignmentResult'][]) {
   handovers.value.push(...results)
   assignments.value++
   void cases.refresh()

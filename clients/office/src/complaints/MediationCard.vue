@@ -14,7 +14,7 @@ import { readNames } from '../parts/nameList'
 import NamesInput from '../parts/NamesInput.vue'
 
 // Neighbours who were brought to one table, and what they agreed on.
-type Mediation = Schema['StaffMediationBody']
+type Mediation = Schema['ComplaintsMediationSession']
 const props = defineProps<{ id: string }>()
 const params = { path: { id: props.id } }
 const mediations = useQuery(() => want(api.GET('/api/v1/staff/complaints/{id}/mediations', { params })))

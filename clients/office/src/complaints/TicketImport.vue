@@ -10,7 +10,7 @@ import { dayAndTime } from '../words'
 // The table of the 12345 centre: previewed first, then filed.
 defineEmits<{ close: []; filed: [] }>()
 
-type Unknown = Schema['StaffTicketsBody']['unknown_columns']
+type Unknown = Schema['ComplaintsTicketImportResult']['unknown_columns']
 const COLUMNS = {
   ticket: '工单编号', text: '诉求内容', title: '标题', name: '诉求人', phone: '联系电话', kind: '诉求类型', place: '地址',
   estate: '小区', category: '分类', time: '受理时间', due: '办结时限', anonymous: '是否保密', public: '是否公开',

@@ -8,7 +8,7 @@ import { day, yuan } from '../words'
 import { recordBalance } from './purpose'
 
 // One home's maintenance fund; Enter saves it and goes on to the next home.
-const props = defineProps<{ home: Schema['StaffHomeBalanceBody']; asOf: string }>()
+const props = defineProps<{ home: Schema['HomeBalance']; asOf: string }>()
 const recorded = ref({ balance_fen: props.home.balance_fen, as_of: props.home.as_of })
 const fen = ref<number>()
 const row = ref<HTMLElement>()

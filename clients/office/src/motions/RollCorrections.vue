@@ -16,7 +16,7 @@ import { area, day } from '../words'
 // A published roll follows a mended registry only through a correction that one
 // person proposes and another applies.
 type Correction = Schema['StaffRollCorrectionBody']
-const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['StaffRollChangesBody'] }>()
+const props = defineProps<{ id: string; estateId: string; open: boolean; there: number; changes?: Schema['RegistryDifferences'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const path = { id: props.id }
 const section = useAskedSection('check_roll')

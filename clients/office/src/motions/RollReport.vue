@@ -6,7 +6,7 @@ import CorrectButton from '../corrections/CorrectButton.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import FileLinks from '../parts/FileLinks.vue'
 
-const props = defineProps<{ motionId: string; report: Schema['StaffReportedBody'] }>()
+const props = defineProps<{ motionId: string; report: Schema['ReportView'] }>()
 const emit = defineEmits<{ answered: [] }>()
 const words = ref('')
 

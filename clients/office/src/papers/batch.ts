@@ -3,7 +3,7 @@ import { Refusal } from '../api/refusal'
 import type { Motion } from '../polls/poll'
 
 /** Who received a batch of papers, where and when. */
-export type Batch = Omit<Schema['Post-staff-motions-id-receiptsRequest'], 'sheets'>
+export type Batch = Omit<Schema['NewReceipt'], 'sheets'>
 
 const MOST_AT_ONCE = 200
 

@@ -10,7 +10,7 @@ import PageHead from '../parts/PageHead.vue'
 import { CODES, day } from '../words'
 
 // What residents say is wrong in what the office holds of them.
-type Request = Schema['StaffRequestBody']
+type Request = Schema['PrivacyCorrectionRequest']
 const requests = useQuery(() => want(allPages.GET('/api/v1/staff/data-requests')))
 const chosen = ref<Request>()
 type Outcome = 'done' | 'refused'

@@ -11,7 +11,7 @@ import StepDialog from '../projects/StepDialog.vue'
 import { CODES } from '../words'
 
 // 摸底 in one form: the year of completion, and each of the policy's conditions with what was found on the spot.
-type Finding = Schema['StaffFindingRequest']
+type Finding = Schema['ProjectsNewFinding']
 const props = defineProps<{ estate: Schema['StaffCandidateBody'] }>()
 defineEmits<{ close: [] }>()
 const params = { path: { id: props.estate.estate_id } }

@@ -7,7 +7,7 @@ import type { EndingFields, Preview } from '../endings/endings'
 import CommunityField from './CommunityField.vue'
 
 // Renames an estate; the street can also move it to another community.
-const props = defineProps<{ estate: Schema['StaffEstateBody'] }>()
+const props = defineProps<{ estate: Schema['RegistryEstate'] }>()
 defineEmits<{ done: [] }>()
 
 const mayMove = computed(() => session.member?.rights.includes('registry.move'))

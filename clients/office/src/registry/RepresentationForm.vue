@@ -9,7 +9,7 @@ import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf } from '../words'
 import HomeField from './HomeField.vue'
 
-type Basis = Schema['StaffRepresentationBody']['basis']
+type Basis = Schema['RegistryRepresentative']['basis']
 const emit = defineEmits<{ close: []; stored: [] }>()
 const BASES = CODES.basis as Record<Basis, string>
 const form = reactive({ property_id: '', basis: '' as Basis, name: '', phone: '', words: '' })
