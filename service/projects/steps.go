@@ -68,10 +68,8 @@ func CheckStep(step project.Step) error {
 // the county waives them (放行) by giving a passReason. It returns ErrStepDone if the step is already completed.
 func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Project, step project.Step,
 	passReason string) (*View, error) {
-	if passReason != "" {
-		if err := refusePass(caller); err != nil {
-			return nil, err
-		}
+	if err := refusePass(caller); passReason != "" && err != nil {
+		return nil, err
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		v, err := s.lockView(tx, p.ID)

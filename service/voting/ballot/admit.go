@@ -38,7 +38,7 @@ func (s *Service) admitPaper(tx *gorm.DB, m *model.Motion, row *model.RollVoter)
 		return err
 	}
 	unlogged := ledger.Unlogged()
-	if unlogged.Version == 0 || mayReplace(ledger) != nil {
+	if unlogged.Version == 0 || ledger.Settled() || ledger.OpenDispute().Version > 0 {
 		return nil
 	}
 	last := &versions[unlogged.Version-1]
