@@ -107,10 +107,9 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 			ofGivers += max(unspent-max(p.claim, 0), 0)
 		case a.state.HasEnded():
 			p.claim, p.capped = min(p.claim, unspent), true
-		default:
-			p.capped = a.isJoinedOnly() && (p.claim > 0 || p.claim == 0 && p.Refunded > 0)
 		}
-		p.capped = p.capped || isFrozen
+		wasRefunded := p.Refunded > 0 || p.pledge != nil && p.pledge.Standing.Refunded > 0
+		p.capped = p.capped || isFrozen || p.claim > 0 || p.claim == 0 && wasRefunded
 	}
 	return sumFen(a.held) - max(ofGivers, a.unpaidBills()), nil
 }
@@ -237,15 +236,12 @@ func (s *Service) checkLiftRefund(tx *gorm.DB, p *PledgeView, v *model.Voucher) 
 // refunds that await their second check (复核). The result isDue is true if v is within what is still due for refund on
 // the pledge (认缴).
 //
-// Staff may normally refund more than is due, for example to return a payment made into the wrong account. That is
-// refused once the payer's refund is limited, for example after the lift project has ended or a settlement (结算) has
-// fixed the home's share. It is also refused if a refund is due and another one awaits its check, because the two are
-// then probably the same refund entered twice.
+// Staff may refund a payer who has no claim, for example to return a payment made into the wrong account. A payer who
+// has a claim, or whose claim has been refunded, gets no more than is due: a larger sum is mistyped or entered twice.
+// The same limit holds after the lift project has ended or a settlement (结算) has fixed the shares.
 func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
 	most := max(st.RefundDue-entered, 0)
-	isBeingRefunded := st.RefundDue > 0 && entered > 0
-	isLimited := st.Refund.capped || isBeingRefunded
 	switch {
 	case v.Amount > st.BySource[v.Source]:
 		return false, ErrAboveReceived.WithExtra("at_most_fen", int64(max(st.BySource[v.Source], 0)))
@@ -254,13 +250,16 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 			WithDetail("投工、捐物已计入结算的费用，不能退还")
 	case v.Source == model.InKind:
 		return false, nil
-	case v.Amount <= most || !isLimited:
+	case v.Amount <= most || !st.Refund.capped:
 		return v.Amount <= most, nil
 	case v.Amount > sumFen(a.held):
 		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(most))
 	case a.isOutdated():
 		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
 			WithDetail("上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算")
+	case entered > 0:
+		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
+			WithDetail("已经登记了 " + entered.String() + " 元退款，正在等待复核，请不要重复登记")
 	}
 	return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
 }

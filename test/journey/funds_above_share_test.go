@@ -89,15 +89,17 @@ func TestAnySumAboveAShareIsBookedAndItsRefundIsATask(t *testing.T) {
 	})
 }
 
-func TestAnExcessIsNotRefundedAgainWhileItsRefundAwaitsItsCheck(t *testing.T) {
+func TestNoMoreThanAnExcessIsRefundedBeforeDuringOrAfterItsCheck(t *testing.T) {
 	eachOddShares(t, func(_ *testing.T, l *liftAccount) {
 		l.check(l.enterAboveShare(l.pledges[0], oddShare+500_00).Want(201)).Want(200)
+		l.refundFen(0, 5000_00).Code(409, "above_refund_due")
 		first := l.refundFen(0, 300_00).Want(201)
 		l.refundFen(0, 300_00).Code(409, "above_refund_due")
 		rest := l.refundFen(0, 200_00).Want(201)
 		l.refundFen(0, 1).Code(409, "above_refund_due")
 		l.check(first).Want(200)
 		l.check(rest).Want(200)
+		l.refundFen(0, 500_00).Code(409, "above_refund_due")
 		l.wantPaidAndClaim(0, oddShare, 0)
 	})
 }
