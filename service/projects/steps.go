@@ -68,8 +68,10 @@ func CheckStep(step project.Step) error {
 // the county waives them (放行) by giving a passReason. It returns ErrStepDone if the step is already completed.
 func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Project, step project.Step,
 	passReason string) (*View, error) {
-	if err := refusePass(caller); passReason != "" && err != nil {
-		return nil, err
+	if passReason != "" {
+		if err := refusePass(caller); err != nil {
+			return nil, err
+		}
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
 		v, err := s.lockView(tx, p.ID)
@@ -91,26 +93,32 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 			}
 			row.PassReason = passReason
 		}
-		if err := tx.Create(&row).Error; err != nil {
-			return nil, fmt.Errorf("complete step %s of project %s: %w", step, p.ID, err)
-		}
-		if step == project.Acceptance {
-			if err := acceptEstate(tx, p); err != nil {
-				return nil, err
-			}
-		}
-		verb := "complete_" + string(step)
-		if row.PassReason != "" {
-			verb = "pass_" + string(step)
-		}
-		if err := s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason); err != nil {
-			return nil, err
-		}
-		if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
+		if err := s.recordStep(ctx, tx, caller, p, &row); err != nil {
 			return nil, err
 		}
 		return s.readView(tx, p.ID)
 	})
+}
+
+// recordStep stores a completed step, with its consequences for the estate and its audit log line.
+func (s *Service) recordStep(ctx context.Context, tx *gorm.DB, caller model.Caller, p *model.Project,
+	row *model.ProjectStep) error {
+	if err := tx.Create(row).Error; err != nil {
+		return fmt.Errorf("complete step %s of project %s: %w", row.Step, p.ID, err)
+	}
+	if row.Step == project.Acceptance {
+		if err := acceptEstate(tx, p); err != nil {
+			return err
+		}
+	}
+	verb := "complete_" + string(row.Step)
+	if row.PassReason != "" {
+		verb = "pass_" + string(row.Step)
+	}
+	if err := s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason); err != nil {
+		return err
+	}
+	return figurelog.Record(tx, figurelog.Estate, p.EstateID)
 }
 
 // refusePass returns ErrPassByCounty unless the caller is the county, which alone may waive a step's conditions (放行).
