@@ -6,7 +6,6 @@ import (
 	"reflect"
 
 	"gorm.io/gorm"
-	"gorm.io/gorm/clause"
 
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -68,7 +67,7 @@ func (s *Service) recordZone(tx *gorm.DB, key zoneKey, shared Budget, firstDay q
 	if earlier == 0 {
 		r.OnDate = quantity.Earliest(firstDay, r.OnDate)
 	}
-	return store.Create(tx.Clauses(clause.OnConflict{UpdateAll: true}), "record the budget of a zone", &r)
+	return store.Upsert(tx, "record the budget of a zone", &r)
 }
 
 // BackfillReadings gives a first reading to the projects and zones that were stored before 0.8.0. Their values count
