@@ -179,6 +179,7 @@ test('an owner asks for the bundle, the street grants it, and it is saved', asyn
 
 test("a new build drops another build's cached pages, and no receipt or unsent ballot", async (t) => {
   const motion = await newVote()
+  t.after(() => seal(motion)) // later journeys would take an open vote for the demo's own
   const { openid, token } = await ownerBound(motion)
   const p = await phone(t, openid)
   const page = 'motion/detail?id=' + motion
@@ -193,6 +194,7 @@ test("a new build drops another build's cached pages, and no receipt or unsent b
   assert.equal(receipts.length, 1)
 
   const other = await newVote()
+  t.after(() => seal(other))
   await p.go('motion/detail?id=' + other)
   await p.tap(/^\s*不同意/)
   await p.page.route('**/api/**', (route) => route.abort())
