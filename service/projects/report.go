@@ -31,9 +31,9 @@ func PaperPages(id string) model.About { return model.About{Type: "project_paper
 // AddReport stores a project's progress report for one day, with its photos. It copies the progress to the project
 // ledger (项目台账), unless a report with a later date exists. If the report states no payment progress (r.Paid is 0 and
 // r.PaidGiven is false), the project's current payment progress is copied into the report.
-func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.Project, r model.ProjectReport,
+func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.Project, entered model.ProjectReport,
 	pictures []string) (*model.ProjectReport, error) {
-	if r.OnDate > quantity.DateOf(s.Now()) {
+	if entered.OnDate > quantity.DateOf(s.Now()) {
 		return nil, fault.InvalidField("body.on", "日期不能在将来")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectReport, error) {
@@ -41,6 +41,7 @@ func (s *Service) AddReport(ctx context.Context, caller model.Caller, p *model.P
 		if err != nil {
 			return nil, err
 		}
+		r := entered // a retried transaction starts from what was entered
 		if !r.PaidGiven && r.Paid == 0 {
 			r.Paid = held.Paid
 			r.PaidGiven = held.PaidGiven
