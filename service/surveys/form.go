@@ -70,12 +70,11 @@ func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) erro
 		deleteResponses(tx, v.ID, fmt.Sprintf(dropResponses, c.TakingPart), v.MotionID),
 		tx.Exec(takeHomes+fmt.Sprintf(carriedHomes, c.Homes), v.ID, v.MotionID, v.ID).Error,
 		tx.Raw(countHomes, v.ID).Scan(&v.Base).Error,
-		tx.Select("*").Where("id = ?", v.ID).UpdateColumns(v).Error,
 	)
 	if err != nil {
 		return fmt.Errorf("carry survey %s: %w", v.ID, err)
 	}
-	return nil
+	return store.Update(tx, "carry survey "+v.ID, v.ID, v)
 }
 
 // FilledForm holds a household's answers to a questionnaire, such as the one that accompanies its ballot.

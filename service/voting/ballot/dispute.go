@@ -283,18 +283,14 @@ func readDispute(tx *gorm.DB, id, motionID string) (*model.Dispute, error) {
 
 func endDispute(tx *gorm.DB, motionID, voterID string, version int, status model.DisputeStatus,
 	end func(d *model.Dispute)) (*model.Dispute, error) {
-	var d model.Dispute
-	err := tx.Raw("SELECT * FROM disputes WHERE motion_id = ? AND voter_id = ? AND version = ?", motionID, voterID,
-		version).Take(&d).Error
-	if err == nil {
-		d.Status = status
-		end(&d)
-		err = tx.Select("*").Where("id = ?", d.ID).UpdateColumns(&d).Error
-	}
+	d, err := store.One[model.Dispute](tx, "the dispute of voter "+voterID,
+		"SELECT * FROM disputes WHERE motion_id = ? AND voter_id = ? AND version = ?", motionID, voterID, version)
 	if err != nil {
-		return nil, fmt.Errorf("end the dispute of voter %s: %w", voterID, err)
+		return nil, err
 	}
-	return &d, nil
+	d.Status = status
+	end(d)
+	return d, store.Update(tx, "end the dispute of voter "+voterID, d.ID, d)
 }
 
 func notifyOfDispute(tx *gorm.DB, d *model.Dispute, residents []string, text string) error {
