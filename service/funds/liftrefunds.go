@@ -260,6 +260,9 @@ func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue
 	case entered > 0:
 		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
 			WithDetail("已经登记了 " + entered.String() + " 元退款，正在等待复核，请不要重复登记")
+	case st.Refund.Claim == 0 && st.Refunded > 0:
+		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(0)).
+			WithDetail("已经退还了 " + st.Refunded.String() + " 元，现在没有应退的钱，请不要重复退款")
 	}
 	return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
 }

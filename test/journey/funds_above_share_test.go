@@ -99,7 +99,7 @@ func TestNoMoreThanAnExcessIsRefundedBeforeDuringOrAfterItsCheck(t *testing.T) {
 		l.refundFen(0, 1).Code(409, "above_refund_due")
 		l.check(first).Want(200)
 		l.check(rest).Want(200)
-		l.refundFen(0, 500_00).Code(409, "above_refund_due")
+		l.refundFen(0, 500_00).Code(409, "above_refund_due").Has("已经退还了 500.00 元")
 		l.wantPaidAndClaim(0, oddShare, 0)
 	})
 }

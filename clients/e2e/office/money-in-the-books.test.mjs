@@ -84,6 +84,19 @@ test('too much and a second payment are booked, and their refunds are offered on
   assert.equal(await page.getByRole('button', { name: '退还 90,000.00 元', exact: true }).count(), 0)
   await page.getByText('退还 90,000.00 元待复核').scrollIntoViewIfNeeded()
   await inspect(page, 'refund-waits')
+
+  // The other excess is refunded elsewhere while the form is open.
+  await click('退还 149.18 元')
+  const refund = { amount_fen: 149_18, received_on: dayAhead(0), source: 'cash' }
+  await asClerk('POST', `/pledges/${payers[0].pledge.id}/refunds`, refund)
+  await bookAll(plan.id)
+  await page.getByRole('dialog').getByRole('button', { name: '登记', exact: true }).click()
+  await page.getByText('已经退还了 149.18 元').waitFor()
+  await inspect(page, 'refund-twice')
+  await click('返回')
+  await page.getByRole('button', { name: '退还 149.18 元' }).waitFor({ state: 'detached' })
+  await page.getByText('到账已扣除退还').scrollIntoViewIfNeeded()
+  await inspect(page, 'refunded')
 })
 
 test('a withdrawn lift shows its reason and the refund on the home screen', async (t) => {

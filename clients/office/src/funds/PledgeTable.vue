@@ -35,6 +35,11 @@ async function withdraw() {
   await want(api.POST('/api/v1/staff/pledges/{id}/withdraw', { params: { path: { id: withdrawn.value!.id } } }))
   emit('changed')
 }
+/** Also after a refusal the list is read again, because a colleague may have entered the same money. */
+function closeEntry(): void {
+  entering.value = undefined
+  emit('changed')
+}
 const opened = ref<Pledge>()
 const ground = ref<Ground>()
 async function storeGround(id: string) {
@@ -78,7 +83,7 @@ const certificate = useAction((p: Pledge) =>
     <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
       <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen">已经到账的 {{ yuan(withdrawn.received_fen) }} 元要退还。</template></p>
     </DeedDialog>
-    <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="entering = undefined" @stored="$emit('changed')" />
+    <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="closeEntry" />
   </section>
 </template>
 
