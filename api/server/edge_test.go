@@ -102,11 +102,11 @@ func TestHealth(t *testing.T) {
 
 func TestWhoeverAsksTooOftenIsToldWhenToTryAgain(t *testing.T) {
 	t.Parallel()
-	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(2))
+	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(1))
 	known := h.Resident("somebody")
 	var refused apitest.Answer
-	for range 1000 {
-		if refused = h.Get("", "/api/v1/public/privacy"); refused.Status != http.StatusOK {
+	for range 1000 { // the cheapest request at the lowest rate, so that a busy machine also exceeds it
+		if refused = h.Get("", "/api/v1/me"); refused.Status != http.StatusUnauthorized {
 			break
 		}
 	}

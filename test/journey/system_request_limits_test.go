@@ -61,7 +61,7 @@ func TestUnfinishedUploadsOfOnePersonLeaveRoomForOthers(t *testing.T) {
 // TestAMadeUpSessionCountsForItsAddress sends a new header each time.
 func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
 	t.Parallel()
-	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(5))
+	h := apitest.Open(t, dbtest.SQLite(t), api.NewLocalLimits(1))
 	known := h.Resident("known")
 	refused := 0
 	for i := range 40 {
@@ -71,7 +71,7 @@ func TestAMadeUpSessionCountsForItsAddress(t *testing.T) {
 		}
 	}
 	if refused == 0 {
-		t.Error("forty requests with forty made-up sessions were let through at five a second")
+		t.Error("forty requests with forty made-up sessions were let through at one a second")
 	}
 	h.Get(known, "/api/v1/me").Want(200) // behind the same address
 }
