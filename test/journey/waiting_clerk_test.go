@@ -146,6 +146,19 @@ func TestAnAnswerThatWasTypedOverStaysSoWhenAPhoneReplacesThePaper(t *testing.T)
 	})
 }
 
+func TestAnAnswerThatAPhoneReplacedIsNotTypedOverByALaterPaper(t *testing.T) {
+	t.Parallel()
+	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {
+		replaced := w.arrive(0, object{"relation": "tenant"}).choose("oppose")
+		w.decide("accept", "accepted", replaced)
+		w.cast(w.bind("second tenant", w.home(0), "tenant"), w.poll, 0, "oppose").Want(200)
+		w.typePaper(0, "agree", object{"reason": "业主交了征询表"}).Want(200)
+
+		replaced.wantState("accepted")
+		w.wantResult(1, 0, "后被工作人员撤回或改录的0份，后由已核实的住户更改的1份")
+	})
+}
+
 func TestAnswersAcceptedAfterTheCloseRestOnTheirOwnReceiptLine(t *testing.T) {
 	t.Parallel()
 	eachNamesOnly(t, func(t *testing.T, w *namesOnly) {

@@ -131,3 +131,21 @@ func TestAnAcceptedAnswerForADeadOwnersHomeIsADoubtUnlessATenantGaveIt(t *testin
 		})
 	}
 }
+
+func TestAnAcceptedAnswerThatAPhoneReplacedIsNotOverriddenByTheOwnersAnswer(t *testing.T) {
+	play(t, func(w *world) {
+		h := w.pickHome()
+		p := w.openPoll(h.estate)
+		tenant := &applicant{account: &account{home: h, role: "tenant"}}
+		w.apply(p, tenant)
+		w.checkPoll(p)
+		w.decideRow(p, tenant, "accept")
+		w.castFor(w.bindTenant(h), p)
+		w.decideRow(p, w.applyAsOwner(p, h, h.owners[0]), "accept")
+
+		shown := w.get(w.street, p.path()).child("phone_answers")
+		w.expectFigures(shown, map[string]int{"accepted": 2, "counted": 1, "overridden": 0}, p.id)
+		w.checkPoll(p)
+		w.seal(p)
+	})
+}

@@ -36,14 +36,15 @@ ELSE q.results_open = 0 AND q.closes_at > @late AND (q.closed_at IS NULL OR q.cl
 	// has been removed from the voter roll.
 	IsOverridden = `(w.state = 'accepted' AND NOT EXISTS (` + itsResponse + `) AND NOT EXISTS (` + itsBallot + `
 AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retract' AND c.standing = 'counted')
-AND NOT EXISTS (` + laterVersions + `c.staff_id <> '' AND c.word = ''
-AND (c.version = v.current_version OR ` + tookItsPlace + `))))`
-	// tookItsPlace is the SQL condition that the paper ballot c replaced the voter's earlier ballot b. No ballot cast by
-	// phone may lie between the two, and c must not be unconfirmed, retracted or invalidated.
-	tookItsPlace = `(c.standing <> 'unconfirmed' AND NOT EXISTS (SELECT 1 FROM ballots d
-WHERE d.motion_id = c.motion_id AND d.voter_id = c.voter_id AND d.version > b.version
-AND ((d.version < c.version AND d.staff_id = '' AND d.word = '')
-OR (d.confirms = c.version AND d.word IN ('retract', 'strike')))))`
+AND NOT EXISTS (` + laterVersions + tookItsPlace + `)))`
+	// tookItsPlace is the SQL condition that c is a paper ballot that replaced the voter's earlier ballot b. No ballot
+	// cast by phone may lie between the two. Unless c counts now, it must not be unconfirmed, retracted or invalidated.
+	tookItsPlace = `c.staff_id <> '' AND c.word = ''
+AND NOT EXISTS (` + versionsSince + `d.version < c.version AND d.staff_id = '' AND d.word = '')
+AND (c.version = v.current_version OR (c.standing <> 'unconfirmed'
+AND NOT EXISTS (` + versionsSince + `d.confirms = c.version AND d.word IN ('retract', 'strike'))))`
+	versionsSince = `SELECT 1 FROM ballots d WHERE d.motion_id = b.motion_id AND d.voter_id = b.voter_id
+AND d.version > b.version AND `
 
 	isCounted = "(EXISTS (" + itsResponse + " AND r.channel = 'accepted') OR EXISTS (" + itsBallot +
 		" AND b.version = v.current_version))"
