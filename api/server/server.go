@@ -71,7 +71,7 @@ import (
 )
 
 // Version is the release version of this program.
-const Version = "0.8.0"
+const Version = "0.9.0"
 
 // Options holds the settings and external dependencies of a server.
 type Options struct {
