@@ -17,9 +17,11 @@ const number = `(?:[A-Z]?[0-9]+|[` + Numerals + `]+|[A-Z]|[甲乙丙丁戊己庚
 // UnitNumber is the regular expression for a stairwell's number, the part before 单元.
 const UnitNumber = `(?:` + number + `|[东南西北中左右])`
 
+const buildingNumber = `(?:[0-9` + Numerals + `]+[期区])?` + number + `(?:甲|乙|丙|丁)?(?:号?[栋幢]|号楼|#楼|#|座)`
+
 var (
-	fullLabel = regexp.MustCompile(`^.*?((?:[0-9` + Numerals + `]+[期区])?` + number +
-		`(?:甲|乙|丙|丁)?(?:号?[栋幢]|号楼|#楼|#|座))(.*)$`)
+	// fullLabel captures the words before a building's number, that number, and the rest.
+	fullLabel = regexp.MustCompile(`^(.*?)(` + buildingNumber + `)(.*)$`)
 	// beforeUnit matches an address in which 2楼, 2号, 2- or 综合楼 names the building. These are ambiguous, so the pattern
 	// requires a stairwell and a room to follow, as in 2楼1单元301.
 	beforeUnit = regexp.MustCompile(`^(?:(` + number + `)[-楼号 ]|(\p{Han}{1,3}楼))(` + UnitNumber + `单元[0-9].*)$`)
@@ -49,7 +51,10 @@ var (
 // Choice: if no stairwell is given, the first number of a room cell such as 2-301 is the stairwell if the building is
 // known, and otherwise the building. This needs at least three digits in the second number: 3-1 is a room (third floor,
 // first door).
-func ParseHome(building, unit, room string) Home {
+func ParseHome(building, unit, room string) Home { return ParseAddress("", building, unit, room).Home }
+
+// parseCells parses an address without the words before the number of a building that shares its cell.
+func parseCells(building, unit, room string) Home {
 	var h Home
 	h.Building, h.Unit = splitBuilding(building, unit)
 	if isNormalLabel(room, "") {
@@ -149,7 +154,7 @@ func readLabel(s string) (Home, string) {
 	}
 	rest := s
 	if m := fullLabel.FindStringSubmatch(rest); m != nil {
-		h.Building, rest = Building(m[1]), m[2]
+		h.Building, rest = Building(m[2]), m[3]
 	} else if m := beforeUnit.FindStringSubmatch(rest); m != nil {
 		h.Building, rest = Building(m[1]+m[2]), m[3]
 	}
@@ -205,13 +210,19 @@ func (h *Home) matchesPlace(building, unit string) bool {
 // HasSeveralRooms reports whether a room cell lists several rooms: 101、102 or 101-102.
 func HasSeveralRooms(room string) bool { return severalRooms.MatchString(room) }
 
-// Section parses a short heading row that names the building or stairwell of the rows below it: 1栋, 2号楼1单元, 东楼. Text
-// before a numbered building, such as the estate's name, is ignored. It reports false if it finds no building or
-// stairwell, or if more text follows.
-func Section(text string) (Home, bool) {
+// Section parses a short heading row that names the building or stairwell of the rows below it: 1栋, 2号楼1单元, 东楼. Of the
+// words before a numbered building, only a usual part of a label is kept, such as 东区 or 附; the estate's name may be
+// empty. It reports false if it finds no building or stairwell, or if more text follows.
+func Section(estate, text string) (Home, bool) {
 	if s := Compact(text); besideOthers.MatchString(s) {
 		return Home{Building: Building(s)}, true
 	}
-	h, rest := readLabel(buildingAndGate.ReplaceAllString(roomLabel(text), "${1}单元"))
+	label := buildingAndGate.ReplaceAllString(roomLabel(text), "${1}单元")
+	h, rest := readLabel(label)
+	if m := fullLabel.FindStringSubmatch(label); m != nil {
+		if _, part := cutSite(m[1], estate); usualPart.MatchString(part) {
+			h.Building = Building(part + m[2])
+		}
+	}
 	return h, rest == "" && h != (Home{}) && len([]rune(Compact(text))) <= 16
 }

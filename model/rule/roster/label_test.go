@@ -118,12 +118,12 @@ func TestSectionLinesSayWhereTheLinesBelowAre(t *testing.T) {
 	for in, want := range map[string]Home{
 		"1栋": {Building: "1栋"}, "2号楼1单元": {Building: "2栋", Unit: "1单元"}, "一单元": {Unit: "1单元"},
 	} {
-		if got, ok := Section(in); !ok || got != want {
+		if got, ok := Section("", in); !ok || got != want {
 			t.Errorf("Section(%q) = %v, %v", in, got, ok)
 		}
 	}
 	for _, in := range []string{"", "101", "1栋101", "金园小区房屋信息", "合计"} {
-		if got, ok := Section(in); ok {
+		if got, ok := Section("", in); ok {
 			t.Errorf("Section(%q) = %v", in, got)
 		}
 	}

@@ -31,7 +31,7 @@ func FindMentions(sentence string) []Home {
 
 // ReadLabel splits a home's label into building, stairwell and room, for cases where these parts are not stored.
 func ReadLabel(label string) Home {
-	place, isSection := rule.Section(label)
+	place, isSection := rule.Section("", label)
 	if !isSection {
 		place = rule.ParseHome("", "", label)
 	}

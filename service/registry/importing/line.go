@@ -28,6 +28,10 @@ type line struct {
 	place             rule.Home
 	printed           string
 	withoutPhase      string // the building without the prefix taken from the phase (期) column
+	site              string // the road and number before the building in the row's address
+	withoutSite       string // the building without the prefix site; empty if there is no prefix
+	shortened         string // the building without the words before its number: 1栋 for 东区1栋
+	headed            bool   // the building comes from a heading, a title or the sheet's name
 	door              string // the room without the prefix taken from the floor (楼层) column
 	carried           bool   // the building or stairwell was inherited from the row above
 	builtYear         int
@@ -94,6 +98,7 @@ func (s *Service) readList(ctx context.Context, src io.ReaderAt, size int64, o I
 	if err := cmp.Or(err, digesting.Wait()); err != nil {
 		return p, err
 	}
+	setSitesApart(p.lines)
 	setAccessoriesApart(p.lines)
 	return p, nil
 }
@@ -139,6 +144,10 @@ func lineOf(row *roster.Row) *line {
 		printed:      row.Printed.Label(),
 		commonRoom:   rule.Clean(row.CommonRoom, labelLimit),
 		withoutPhase: rule.Clean(row.WithoutPhase, labelLimit),
+		site:         row.Site,
+		withoutSite:  row.WithoutSite,
+		shortened:    row.Shortened,
+		headed:       row.Headed,
 		door:         row.Door,
 		carried:      row.Carried,
 		hasNotes:     row.HasNotes,

@@ -100,6 +100,10 @@ func (s *estateImport) matchLines() (known []match, fresh []*line, _ error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	s.findStoredSites()
+	if err := s.keepShortenedBuildings(former); err != nil {
+		return nil, nil, err
+	}
 	if err := s.identifyLines(former); err != nil {
 		return nil, nil, err
 	}

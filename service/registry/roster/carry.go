@@ -62,6 +62,7 @@ func (c *carriedPlace) completeRecord(r *record, hasBuilding bool) {
 		if c.home.Building != "" && (!hasBuilding || c.entered || !c.buildingRepeated) && takesBuilding(r) {
 			r.text[building] = c.home.Building
 			r.carried = r.carried || hasBuilding && !c.entered
+			r.headed = !hasBuilding || c.entered
 		}
 	} else {
 		c.buildingRepeated = c.buildingRepeated || said == c.lastBuilding && !r.merged[building]

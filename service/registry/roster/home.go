@@ -293,7 +293,7 @@ func (t *tableReader) locateHome(r *record) Row {
 		said = r.text[address] // the room column (户号) holds only an internal number
 	}
 	row := Row{
-		Sheet: t.grid.name, Number: r.number, Use: t.useOf(r), Carried: r.carried,
+		Sheet: t.grid.name, Number: r.number, Use: t.useOf(r), Carried: r.carried, Headed: r.headed,
 		Printed: rule.Home{
 			Building: rule.Clean(r.text[building], labelLimit),
 			Unit:     rule.Clean(r.text[unit], labelLimit),
@@ -305,16 +305,19 @@ func (t *tableReader) locateHome(r *record) Row {
 	if r.fault == CellIsDate && r.at != floor && r.at >= building && r.at <= address {
 		return row // the home cannot be identified
 	}
-	place := rule.ParseHome(cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
+	place := rule.ParseAddress(row.Estate, cmp.Or(r.text[building], t.options.Building), r.text[unit], said)
 	if within := t.addressOfHome(r); place.Building == "" && r.text[room] != "" && within != "" {
-		beside := rule.ParseHome("", "", within)
+		beside := rule.ParseAddress(row.Estate, "", "", within)
 		if beside.Building == "" { // the address stops before the room, so append the room
-			beside = rule.ParseHome("", "", within+said)
+			beside = rule.ParseAddress(row.Estate, "", "", within+said)
 		}
 		place.Building, place.Unit = beside.Building, cmp.Or(place.Unit, beside.Unit)
+		place.Site = beside.Site
 	}
 	row.Building, row.Unit, row.Room = place.Building, place.Unit, place.Room
+	row.Shortened = rule.ShortenBuilding(row.Building)
 	t.addPhase(&row, r.text[phase])
+	t.addSite(&row, place.Site)
 	t.addFloor(&row, r)
 	row.Key = rule.Key(row.Building, row.Unit, row.Room)
 	return row
@@ -331,6 +334,7 @@ func (t *tableReader) addPhase(row *Row, said string) {
 	}
 	if t.phase[1] != "" && row.Building != "" && !strings.Contains(row.Estate+row.Building, "期") {
 		row.WithoutPhase, row.Building = row.Building, rule.Building(t.phase[1]+"期"+row.Building)
+		row.Shortened = rule.Building(t.phase[1] + "期" + row.Shortened)
 	}
 }
 

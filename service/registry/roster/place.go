@@ -93,8 +93,8 @@ func placeOf(said string, stored []string) (place, bool) {
 		return place{}, false
 	}
 	short := listWords.ReplaceAllString(rule.Compact(said), "") // turns 东试小区1栋业主名册 into 东试小区1栋
-	if home, ok := rule.Section(short); ok {
-		p, _ := beforeSection(short, stored)
+	p, _ := beforeSection(short, stored)
+	if home, ok := rule.Section(p.estate, short); ok {
 		p.home = home
 		return p, true
 	}
@@ -109,7 +109,7 @@ func beforeSection(said string, stored []string) (place, bool) {
 	if m == nil {
 		return place{}, false
 	}
-	if _, ok := rule.Section(m[2]); !ok {
+	if _, ok := rule.Section("", m[2]); !ok {
 		return place{}, false
 	}
 	return estateIn(m[1], stored)

@@ -84,6 +84,7 @@ type reader struct {
 	seen      map[homeKey]rowPlace
 	bareDoors map[homeKey]bool // keys of the homes seen so far, without their floors
 	kinds     map[estateName]areaKind
+	sites     map[homeKey][]string   // by building: the sites at which the list has it, in the list's order
 	people    map[string]listedOwner // people from sheets that list only owners, keyed by reference number
 	partial   []*tableReader         // tables that lack the areas or the owners of their homes
 	parts     []*listedHome          // the homes of the partial tables
@@ -154,6 +155,7 @@ func newReader(options Options, hand func(Row) error) *reader {
 		options: options, hand: hand, seen: map[homeKey]rowPlace{},
 		kinds: map[estateName]areaKind{}, people: map[string]listedOwner{}, told: map[toldOnce]bool{},
 		bareDoors: map[homeKey]bool{}, guesses: map[string]place{}, similar: map[string][]string{},
+		sites: map[homeKey][]string{},
 	}
 }
 

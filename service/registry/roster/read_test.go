@@ -30,7 +30,7 @@ func TestASoundLineIsReadWhole(t *testing.T) {
 				Phone: "19900000001"},
 			{Kind: rule.Organisation, Name: "某某公司", Document: company, DocumentSound: true, Phone: "08577230000"},
 		},
-		SparePhones: []string{"7230001"}, Key: "1栋/1单元/101",
+		SparePhones: []string{"7230001"}, Key: "1栋/1单元/101", Shortened: "1栋",
 	}}
 	if d := cmp.Diff(want, rows); d != "" {
 		t.Error(d)

@@ -25,6 +25,7 @@ type record struct {
 
 	occupancy model.Occupancy
 	carried   bool // the building or stairwell was inherited from the row above
+	headed    bool // the building comes from a heading, a title or the sheet's name
 	innerOnly bool // the row gives only the inner area, although the table has a shared-area column
 
 	hasRole     bool         // a role column states the role of the row's person

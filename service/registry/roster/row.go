@@ -33,6 +33,10 @@ type Row struct {
 	Room         string
 	Printed      rule.Home
 	WithoutPhase string // the building without the prefix taken from the phase (期) column; empty if there is no prefix
+	Site         string // the road and number before the building in the row's address; see rule.Address
+	WithoutSite  string // the building without the prefix Site; empty if there is no prefix
+	Shortened    string // the building as rule.ShortenBuilding returns it, with the phase
+	Headed       bool   // the building comes from a heading, a title or the sheet's name
 	Door         string // the room without the prefix taken from the floor (楼层) column; empty if there is no prefix
 	Carried      bool   // the building or stairwell was inherited from the row above
 	Floor        *int

@@ -30,7 +30,7 @@ var (
 		`出租|自住|空置|^[已未]|^(?:住宅|住房|商铺|商业|门面|店铺|车位|车库|储藏室|地下室|配套|非住宅|高层|多层|平房|别墅|临街)+[房楼区]?$`)
 	partWords = regexp.MustCompile(`^(?:[-~、,.()#至到第东南西北中前后左右上下新老旧甲乙丙丁0-9A-Za-z零一二三四五六七八九十]|` +
 		`[区期批组片排楼院栋幢座号层侧边门年月日]|单元|网格|地块)*$`)
-	buildingInName = regexp.MustCompile(`[-_]?第?(?:[0-9]+(?:[-~、至][0-9]+)*|[A-Za-z]|[一二三四五六七八九十]+)(?:栋|幢|号楼|#|座|单元).*$`)
+	buildingInName = regexp.MustCompile(`[-_]?附?第?(?:[0-9]+(?:[-~、至][0-9]+)*|[A-Za-z]|[一二三四五六七八九十]+)(?:栋|幢|号楼|#|座|单元).*$`)
 	countInName    = regexp.MustCompile(`\((?:共?[0-9]+[户套]?|[已未][^()]*)\)$`)
 )
 
@@ -53,7 +53,7 @@ func guessEstate(sheet string, stored []string) place {
 		return place{}
 	}
 	p := place{estate: rule.PlaceName(name)}
-	if home, ok := rule.Section(strings.TrimLeft(building, "-_")); ok {
+	if home, ok := rule.Section(p.estate, strings.TrimLeft(building, "-_")); ok {
 		p.home = home
 	}
 	return p

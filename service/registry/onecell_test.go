@@ -1,0 +1,122 @@
+package registry_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"gongdi/service/registry/importing"
+)
+
+const oneCellHeadings = "房屋地址,登记面积,产权人,共有情况|"
+
+// sendList imports a list whose lines are divided by |, and in which @ stands for the estate's name.
+func (o *office) sendList(estate, lines string) importing.Report {
+	list := strings.NewReplacer("|", "\n", "@", estate).Replace(lines)
+	report, err := o.ImportRoster(o.ctx, street, strings.NewReader(list), int64(len(list)),
+		importing.ImportOptions{Estate: estate, Replace: true, Reason: "补充名册"})
+	o.must(err)
+	return report
+}
+
+// describeHomes lists an estate's homes as label=area, once for each owner.
+func (o *office) describeHomes(estate string) string {
+	var homes []string
+	for _, h := range o.homesIn(estate) {
+		homes = append(homes, fmt.Sprint(h.Label, "=", h.Area/100))
+	}
+	slices.Sort(homes)
+	return strings.Join(homes, " ")
+}
+
+func TestBuildingsInOneCellStayApart(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		for i, c := range []struct {
+			name  string
+			lists []string
+			want  string
+		}{
+			{"two zones", []string{oneCellHeadings + "@东区1栋1单元101,70,赵甲,|@西区1栋1单元101,80,钱乙,"},
+				"东区1栋1单元101=70 西区1栋1单元101=80"},
+			{"co-owners in two zones", []string{oneCellHeadings + "@东区1栋1单元101,70,赵甲,共同共有|@东区1栋1单元101,70,钱乙,共同共有|" +
+				"@西区1栋1单元101,70,孙丙,共同共有|@西区1栋1单元101,70,李丁,共同共有"},
+				"东区1栋1单元101=70 东区1栋1单元101=70 西区1栋1单元101=70 西区1栋1单元101=70"},
+			{"two yards", []string{oneCellHeadings + "40号院1号楼2单元102,70,赵甲,|41号院1号楼2单元102,80,钱乙,"},
+				"40号院1栋2单元102=70 41号院1栋2单元102=80"},
+			{"an annex later", []string{oneCellHeadings + "1栋1单元101,70,赵甲,", oneCellHeadings + "附1栋1单元101,45,钱乙,"},
+				"1栋1单元101=70 附1栋1单元101=45"},
+			{"the owner's own annex", []string{oneCellHeadings + "1栋1单元101,70,赵甲,", oneCellHeadings + "附1栋1单元101,45,赵甲,"},
+				"1栋1单元101=70 附1栋1单元101=45"},
+			{"a company's like homes", []string{oneCellHeadings + "1栋1单元101,70,某某有限公司,",
+				oneCellHeadings + "附1栋1单元101,70,某某有限公司,"}, "1栋1单元101=70 附1栋1单元101=70"},
+			{"columns, then one cell", []string{"楼栋,单元,房号,登记面积,产权人|东区1栋,1,101,70,赵甲",
+				oneCellHeadings + "东区1栋1单元101,75,钱乙,"}, "东区1栋1单元101=75"},
+			{"an address beside the room", []string{"坐落,房号,登记面积,产权人|@东区1栋1单元,101,70,赵甲|@西区1栋1单元,101,80,钱乙"},
+				"东区1栋1单元101=70 西区1栋1单元101=80"},
+			{"headings", []string{"单元,房号,登记面积,产权人|东区1栋,,,|1,101,70,赵甲|西区1栋,,,|1,101,80,钱乙"},
+				"东区1栋1单元101=70 西区1栋1单元101=80"},
+			{"one road number", []string{oneCellHeadings + "文化路15号@2栋1单元101,70,赵甲,|@-2栋1单元102,80,钱乙,"},
+				"2栋1单元101=70 2栋1单元102=80"},
+			{"two road numbers, then one row", []string{
+				oneCellHeadings + "文化路15号1栋1单元101,70,赵甲,|文化路17号1栋1单元101,80,钱乙,|文化路17号2栋1单元101,90,孙丙,",
+				oneCellHeadings + "金沙县文化路15号1栋1单元101,75,李丁,"},
+				"2栋1单元101=90 文化路15号1栋1单元101=75 文化路17号1栋1单元101=80"},
+			{"a second road number later", []string{oneCellHeadings + "文化路15号1栋1单元101,70,赵甲,",
+				oneCellHeadings + "文化路17号1栋1单元101,80,钱乙,",
+				oneCellHeadings + "文化路17号1栋1单元101,80,钱乙,|文化路15号1栋1单元101,70,赵甲,"},
+				"1栋1单元101=70 文化路17号1栋1单元101=80"},
+		} {
+			estate := fmt.Sprintf("海试%c家园", 'A'+i)
+			for _, list := range append(c.lists, c.lists[len(c.lists)-1]) { // the last one comes twice
+				o.sendList(estate, list)
+			}
+			if got := o.describeHomes(estate); got != c.want {
+				t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+			}
+		}
+	})
+}
+
+func TestHomesInAShortenedBuildingDoNotDouble(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		for i, c := range []struct {
+			name    string
+			stored  string // the rows as release 0.8.0 read them
+			printed string // the words that it kept before each stored label
+			list    string
+			want    string
+			warns   bool
+		}{
+			{"the same list", "1栋1单元101,70,赵甲,", "@东区", oneCellHeadings + "@东区1栋1单元101,70,赵甲,", "1栋1单元101=70", false},
+			{"a letter", "A栋1单元101,70,赵甲,", "12", oneCellHeadings + "12A栋1单元101,75,钱乙,", "A栋1单元101=75", false},
+			{"by columns", "1栋1单元101,70,赵甲,", "@东区", "楼栋,单元,房号,登记面积,产权人|东区1栋,1,101,75,钱乙", "1栋1单元101=75", false},
+			{"a forgotten neighbour", "1栋1单元101,70,赵甲,", "@东区", oneCellHeadings + "@东区1栋1单元101,70,赵甲,|@东区1栋1单元102,80,钱乙,",
+				"1栋1单元101=70 1栋1单元102=80", true},
+			{"the skipped zone", "1栋1单元101,70,赵甲,", "@东区", oneCellHeadings + "@西区1栋1单元101,80,钱乙,|@东区1栋1单元101,70,赵甲,",
+				"1栋1单元101=70 西区1栋1单元101=80", false},
+			{"neighbours as co-owners", "1栋1单元101,70,赵甲、钱乙,", "@东区",
+				oneCellHeadings + "@东区1栋1单元101,70,赵甲,共同共有|@西区1栋1单元101,70,钱乙,共同共有", "1栋1单元101=70 西区1栋1单元101=70", false},
+			{"an annex that replaced its neighbour", "1栋1单元101,45,钱乙,", "附",
+				oneCellHeadings + "1栋1单元101,70,赵甲,|附1栋1单元101,45,钱乙,", "1栋1单元101=70 附1栋1单元101=45", false},
+			{"below a heading", "1栋1单元101,70,某某有限公司,|1栋1单元102,80,钱乙,", "",
+				"单元,房号,登记面积,产权人|东区1栋,,,|1,101,70,某某有限公司|1,102,85,孙丙", "1栋1单元101=70 1栋1单元102=85", true},
+		} {
+			estate := fmt.Sprintf("海试%c家园", 'A'+i)
+			o.sendList(estate, oneCellHeadings+c.stored)
+			for _, h := range o.homesIn(estate) {
+				printed := strings.ReplaceAll(c.printed, "@", estate) + h.Label
+				o.exec("UPDATE properties SET label_printed = ?, list_digest = '' WHERE id = ?", printed, h.ID)
+			}
+			for _, warns := range []bool{c.warns, false} {
+				report := o.sendList(estate, c.list)
+				if got := o.describeHomes(estate); got != c.want {
+					t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+				}
+				if strings.Contains(fmt.Sprint(report.Warnings), "building_assumed") != warns {
+					t.Errorf("%s: warnings %v", c.name, report.Warnings)
+				}
+			}
+		}
+	})
+}
