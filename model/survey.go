@@ -29,15 +29,20 @@ type Survey struct {
 	MotionID      string // the willingness poll that shares one paper and one submission with the survey; empty for none
 	Open          bool   `gorm:"column:results_open"` // residents may read the results
 	Base          int64  // homes in the audience at publication; with a MotionID, on that motion's voter roll
-	ClosedAt      *time.Time
-	PublishedAt   *time.Time
-	CreatedBy     string
-	CreatedAt     time.Time
-	UpdatedAt     time.Time
+	HasPapers     bool   // the form was printed or a paper was typed; see IsCounting
+	// ClosedAt is when staff closed the survey or ended its counting (出结果). It may lie after ClosesAt.
+	ClosedAt    *time.Time
+	PublishedAt *time.Time
+	CreatedBy   string
+	CreatedAt   time.Time
+	UpdatedAt   time.Time
 
 	// AnonymousYesCounts lets an anonymous survey's answers count as residents' consent to the renewal (改造意愿), which they
 	// normally cannot. It is set for surveys that ended under an old release, which counted such answers.
 	AnonymousYesCounts bool
+	// RateNeedsPhones withholds an anonymous survey's satisfaction rate if it leaves out many phone answers. It is set
+	// for surveys that ended under a release up to 0.8.0, which gave them no rate.
+	RateNeedsPhones bool
 
 	Reached string     // the last resident notified of the survey so far
 	Told    int        // number of residents notified
@@ -96,6 +101,22 @@ func (s *Survey) EndsAt() time.Time {
 		return *s.ClosedAt
 	}
 	return s.ClosesAt
+}
+
+// CountUntil returns the time at which the counting ends by itself.
+func (s *Survey) CountUntil() time.Time { return s.ClosesAt.Add(LateAnswerDays * 24 * time.Hour) }
+
+// IsCounting reports whether the survey has reached its scheduled end and staff still type its papers. The counting
+// ends when they close the survey (出结果), or at CountUntil. A vote's questionnaire is counted with its vote instead.
+func (s *Survey) IsCounting(now time.Time) bool {
+	return s.HasPapers && s.MotionID == "" && s.ClosedAt == nil && s.StatusAt(now) == SurveyClosed &&
+		now.Before(s.CountUntil())
+}
+
+// HasResult reports whether the survey has closed and is not being counted. Only then does it give a consent, an
+// estate's rate, public results or, if it is anonymous, any figures.
+func (s *Survey) HasResult(now time.Time) bool {
+	return s.StatusAt(now) == SurveyClosed && !s.IsCounting(now)
 }
 
 // CanGiveConsent reports whether the survey's answers can count as residents' consent to the renewal (改造意愿). Anonymous

@@ -50,7 +50,7 @@ const (
 const AcceptedWords = "手机作答，社区核对"
 
 // LateAnswerDays is the maximum number of days after a survey closes in which a clerk can still accept unverified
-// residents' answers.
+// residents' answers, and type papers.
 const LateAnswerDays = 30
 
 // TakesWaitingAnswers reports whether unverified residents may answer the motion, subject to a clerk's acceptance. The

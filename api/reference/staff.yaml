@@ -427,7 +427,7 @@ staff_tasks:
       - {id: get-staff-surveys-id-poster-pdf, summary: 打印带二维码的问卷公告}
       - {id: get-staff-surveys-id-kit, summary: 获取问卷的群发文字和链接}
       - {id: post-staff-surveys-id-extend, summary: 延长问卷的截止时间}
-      - {id: post-staff-surveys-id-close, summary: 提前结束问卷}
+      - {id: post-staff-surveys-id-close, summary: 提前结束问卷，或截止后出结果}
   - name: 录入问卷和看结果
     description: 入户代录、统计和导出
     operations:

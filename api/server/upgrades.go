@@ -42,6 +42,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 20, Name: "date the values of the project ledger", Run: s.Projects.BackfillReadings},
 		{Number: 21, Name: "mark the remarks of recent surveys as unread", Run: s.Surveys.BackfillUnread},
 		{Number: 22, Name: "give drafts their working days for counting", Run: s.Voting.BackfillCountingDays},
+		{Number: 23, Name: "mark running surveys as printed", Run: s.Surveys.BackfillCounting},
 	}}
 }
 

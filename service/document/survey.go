@@ -301,6 +301,9 @@ func signedPoints(h int64) string {
 }
 
 func baseText(base, responses int64, rate string) string {
+	if rate == "" {
+		return fmt.Sprintf("%d 户，收回 %d 份，多于户数，不计算应答率", base, responses)
+	}
 	return fmt.Sprintf("%d 户，收回 %d 份，应答率 %s", base, responses, rate)
 }
 

@@ -225,7 +225,7 @@ func (r *records) findAsking(estateID string, willing project.Consent) *project.
 }
 
 func (r *records) isOver(e *surveys.EstateSurvey) bool {
-	return e.Survey.StatusAt(r.now) == model.SurveyClosed
+	return e.Survey.HasResult(r.now)
 }
 
 func (r *records) findConsent(estateID string, matter project.Matter) (project.Consent, error) {
@@ -384,6 +384,9 @@ func (r *records) addSurveys(p *project.Progress, c *Consents) {
 		poll.Survey = way.Survey{ID: v.ID, Title: v.Title, ClosesOn: quantity.DateOf(v.ClosesAt.Add(-time.Millisecond)),
 			Ticks: v.Ticks, ByStreet: v.AudienceType == model.ToStreet, HasAnswers: e.Answered > 0,
 			IsAnonymous: v.Anonymous}
+		if v.IsCounting(r.now) {
+			poll.CountEndsOn = quantity.DateOf(v.CountUntil().Add(-time.Millisecond))
+		}
 		if v.MotionID != "" || poll.IsDraft && poll.IsShared { // Its next steps belong to its vote, or to the draft's author.
 			continue
 		}

@@ -188,7 +188,7 @@ func (r *Rate) HasAnswers() bool {
 func (r *Rate) DescribeLack() string {
 	switch {
 	case r == nil:
-		return "没有已截止的满意度调查"
+		return "没有已出结果的满意度调查"
 	case r.GradeConflict != "":
 		return "分级有误"
 	case r.LacksPlaces:
@@ -213,10 +213,20 @@ func (r *Rate) DescribeRound() string {
 }
 
 // DescribeSource returns a note on where a satisfaction rate comes from, such as an offline record (线下登记). It returns
-// "" in the normal case: the rate comes from a survey's overall satisfaction question, and DescribeRound has nothing to
-// add.
+// "" in the normal case: the rate comes from a survey's overall satisfaction question, and DescribePapers and
+// DescribeRound have nothing to add.
 func (r *Rate) DescribeSource() string {
-	return strings.Trim(r.describeKind()+"；"+r.DescribeRound(), "；")
+	notes := []string{r.describeKind(), r.DescribePapers(), r.DescribeRound()}
+	return strings.Join(slices.DeleteFunc(notes, func(note string) bool { return note == "" }), "；")
+}
+
+// DescribePapers returns a note that the satisfaction rate is that of an anonymous survey's papers alone, or "" if it
+// is not. r may be nil.
+func (r *Rate) DescribePapers() string {
+	if r.DescribeLack() != "" || !r.IsPapersOnly {
+		return ""
+	}
+	return "仅按纸质问卷统计"
 }
 
 func (r *Rate) describeKind() string {

@@ -14,6 +14,7 @@ type BoardSurvey struct {
 	SurveyID string             `json:"survey_id"`
 	Title    string             `json:"title"`
 	Status   model.SurveyStatus `json:"status" enum:"@survey_status"`
+	Counting bool               `json:"counting,omitempty" doc:"true if the survey is closed and staff still type its papers, so that it gives no rate yet"`
 	EndsAt   time.Time          `json:"ends_at"`
 	Homes    int64              `json:"homes" doc:"the number of this estate's homes in the survey"`
 	CanPost  bool               `json:"can_post" doc:"true if the survey covers only this estate and is not closed, and the caller can still tick the step post_notice"`
@@ -31,7 +32,8 @@ func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *
 	v := e.Survey
 	status := v.StatusAt(s.Now())
 	return &BoardSurvey{SurveyID: v.ID, Title: v.Title, Status: status, EndsAt: e.EndedAt, Homes: e.Homes,
-		CanPost: status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
+		Counting: v.IsCounting(s.Now()),
+		CanPost:  status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
 }
 
 // awaitsPosting reports whether a survey is addressed to one estate, and staff have not yet ticked its checklist item

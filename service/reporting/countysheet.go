@@ -269,14 +269,20 @@ func (c *countySheet) describeRates() string {
 		return ""
 	}
 	note := "满意率" + sum.DescribeFormula() + "；“不清楚”不进分母。"
-	var others []string
+	var others, byPapers []string
 	for _, r := range c.rows {
+		if r.Rate.DescribePapers() != "" {
+			byPapers = append(byPapers, r.Name)
+		}
 		if projects.SumRates(r.Rate).CountsFairly() && !sum.CountsFairly() {
 			others = append(others, r.Name)
 		}
 	}
 	if len(others) > 0 {
 		note += strings.Join(others, "、") + "的本行含基本满意，合计不含。"
+	}
+	if len(byPapers) > 0 {
+		note += strings.Join(byPapers, "、") + "仅按纸质问卷统计。"
 	}
 	return note
 }

@@ -73,7 +73,7 @@ const (
 	schemesOnPage = `SELECT s.id, s.scope_type, v.title, v.version, v.published_at FROM schemes s
 JOIN scheme_versions v ON v.scheme_id = s.id AND v.version = s.version
 WHERE s.estate_id = @estate AND s.stage = 'open' ORDER BY s.created_at, s.id`
-	surveysOnPage = `SELECT id, title, stage, opens_at, closes_at, closed_at FROM surveys
+	surveysOnPage = `SELECT id, title, stage, opens_at, closes_at, closed_at, has_papers FROM surveys
 WHERE area_code = @area AND motion_id = '' AND audience_id IN ` + registry.PlacesOfEstate + ` ORDER BY created_at, id`
 	projectsOnPage = `SELECT id, name, batch_year, created_at, stopped_on FROM projects WHERE estate_id = @estate
 ORDER BY batch_year, id`
@@ -117,7 +117,7 @@ func (s *Service) ReadRecords(ctx context.Context, at *Estate) (EstateRecords, e
 	for i := range surveys {
 		v := &surveys[i]
 		r.Surveys = append(r.Surveys, EstateSurvey{ID: v.ID, Title: v.Title, IsDraft: v.Stage == model.SurveyDraft,
-			IsOver: v.StatusAt(s.Now()) == model.SurveyClosed, EndsAt: v.EndsAt()})
+			IsOver: v.HasResult(s.Now()), EndsAt: v.EndsAt()})
 	}
 	return r, nil
 }

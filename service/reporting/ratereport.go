@@ -192,6 +192,9 @@ func listEstateNotes(r *projects.Rate) []string {
 	if r.Survey.Anonymous {
 		notes = append(notes, "匿名问卷不记门牌，作答为份数，同一户可能答了两次")
 	}
+	if papers := r.DescribePapers(); papers != "" {
+		notes = append(notes, papers)
+	}
 	if r.PhonesLeftOut {
 		notes = append(notes, "手机作答不足5份，为保护匿名没有计入")
 	}

@@ -14,6 +14,7 @@ import (
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
 	"gongdi/service/support/safety"
+	"gongdi/service/surveys"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting"
@@ -125,6 +126,10 @@ WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, 
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
 FROM (SELECT DISTINCT +survey_id AS id FROM survey_responses WHERE unread_since <= @now) r
 CROSS JOIN surveys v ON v.id = r.id WHERE v.area_code BETWEEN @area ORDER BY v.audience_label, v.id`
+	// surveysCounting selects the surveys that have closed and wait for their papers and their result (出结果).
+	surveysCounting = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
+CONCAT('` + api + `/surveys/', v.id) AS list
+FROM surveys v WHERE v.area_code BETWEEN @area AND ` + surveys.IsCounting + " ORDER BY v.audience_label, v.id"
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
 FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id
 WHERE e.area_code BETWEEN @area AND x.status = 'pending' AND x.to_answer = 1 AND ` + waiting.NeedsVerifying + `
@@ -187,6 +192,7 @@ WHERE x.area_code BETWEEN @area AND t.done_at IS NULL AND x.kind IN @kinds GROUP
 var workKinds = []workKind{
 	{"survey_dangers", "问卷留言可能有险情，须当天处理", "/surveys", model.ExportSurveys, surveyDangers},
 	{"survey_remarks", "问卷里有不满意或留言，待查看", "/surveys", model.ExportSurveys, surveyRemarks},
+	{"surveys_counting", "问卷已截止，录完纸质问卷后出结果", "/surveys", model.WriteSurveys, surveysCounting},
 	{"holds", "表决暂缓封存，待街道处理", "/motions/{id}/hold", model.ConductMotions, votesOnHold},
 	{"waiting_answers", "手机作答待核对", "/waiting-answers", model.DecideBindings, answersWaiting},
 	{"endings", "变更登记待复核", "/endings?open=true", model.HandleEndings, endingsWaiting},

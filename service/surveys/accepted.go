@@ -106,7 +106,7 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 
 // takeBack removes a home's survey response if staff entered it, or if it is an unverified resident's answer that a
 // clerk accepted (核对计入). The response that it had replaced counts again, and is returned; nil means that there was
-// none. A verified resident's own response is left in place. isLate means that the survey has closed; then only a
+// none. A verified resident's own response is left in place. isLate means that the survey has its result; then only a
 // response entered after the close (补录) can be removed.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
 	isLate bool) (*model.SurveyResponse, error) {
@@ -138,7 +138,7 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 func authorizeTakeBack(caller model.Caller, row *model.SurveyResponse, isLate bool) error {
 	switch {
 	case isLate && !row.Late:
-		return ErrNotOpen.WithDetail("截止后只能撤回补录的问卷")
+		return ErrNotOpen.WithDetail("出结果后只能撤回截止后录入的问卷")
 	case row.Channel != model.SurveyAccepted:
 		return nil
 	case !caller.May(model.DecideBindings):

@@ -29,7 +29,7 @@ UNION ALL SELECT survey_id, content FROM survey_answers
 WHERE survey_id IN @all AND (released = 1 OR survey_id IN @withPhones)`
 
 // eachCountedAnswer calls fn for each answer that counts in the given anonymous surveys, whose turnouts are keyed by
-// survey ID. It is the only reader of their answers, and the caller must check that they have closed.
+// survey ID. It is the only reader of their answers, and the caller must check that they have their result.
 func (s *Service) eachCountedAnswer(db *gorm.DB, turnouts map[string]opinion.Turnout,
 	fn func(surveyID string, answers opinion.Answers)) (err error) {
 	var all, withPhones []string
@@ -58,10 +58,10 @@ func (s *Service) eachCountedAnswer(db *gorm.DB, turnouts map[string]opinion.Tur
 	return rows.Err()
 }
 
-// eachShownAnswer calls fn for each answer of an anonymous survey that staff may read: none before the close, and none
-// if fewer than five count. The answers are sorted by their content, so that the order shows no channel or time.
+// eachShownAnswer calls fn for each answer of an anonymous survey that staff may read: none before its result, and
+// none if fewer than five count. The answers are sorted by their content, so that the order shows no channel or time.
 func (s *Service) eachShownAnswer(db *gorm.DB, v *model.Survey, fn func(reply)) error {
-	if v.StatusAt(s.Now()) != model.SurveyClosed {
+	if !v.HasResult(s.Now()) {
 		return nil
 	}
 	came, err := readTurnout(db, v.ID)
@@ -93,13 +93,13 @@ func (s *Service) eachShownAnswer(db *gorm.DB, v *model.Survey, fn func(reply)) 
 	return nil
 }
 
-// countAnonymous adds an anonymous survey's turnout to k. If the survey has closed and its total is not stored yet, it
-// also counts the answers.
+// countAnonymous adds an anonymous survey's turnout to k. If the survey has its result and its total is not stored
+// yet, it also counts the answers.
 func (s *Service) countAnonymous(db *gorm.DB, k *storedFigures) (err error) {
 	if k.turnout, err = readTurnout(db, k.survey.ID); err != nil {
 		return err
 	}
-	if !k.isClosed || k.whole != nil {
+	if !k.hasResult || k.whole != nil {
 		return nil
 	}
 	total := k.tallyOf(whole)
@@ -107,17 +107,18 @@ func (s *Service) countAnonymous(db *gorm.DB, k *storedFigures) (err error) {
 		func(_ string, answers opinion.Answers) { total.Add(answers) })
 }
 
-// anonymousResults returns what staff may know of an anonymous survey. Until the close that is only its turnout.
+// anonymousResults returns what staff may know of an anonymous survey. Until its result that is only its turnout.
 func anonymousResults(k *storedFigures) *Results {
-	r := &Results{Survey: k.survey, Base: k.survey.Base, Hidden: true, IsRunning: !k.isClosed}
+	r := &Results{Survey: k.survey, Base: k.survey.Base, Hidden: true, IsRunning: !k.hasResult}
 	r.Responses = k.turnout.CountShown()
-	if k.isClosed {
+	if k.hasResult {
 		total := k.wholeNow()
 		r.Responses = total.N
 		r.Counted = total.N
 		r.Hidden = total.N < opinion.FewestShown
 		r.PhonesLeftOut = k.turnout.CountLeftOut(total.N) > 0
-		r.LacksRate = k.turnout.LacksRate(total.N)
+		r.IsPapersOnly = k.turnout.IsPapersOnly(total.N)
+		r.LacksRate = k.survey.RateNeedsPhones && k.turnout.LacksRate(total.N)
 		if !r.Hidden {
 			r.Questions = total.Figures()
 		}
@@ -125,7 +126,7 @@ func anonymousResults(k *storedFigures) *Results {
 	if r.LacksRate {
 		removeRates(r.Questions)
 	}
-	r.Rate = opinion.Percent(r.Responses, r.Base)
+	r.Rate = opinion.ResponseRate(r.Responses, r.Base)
 	r.Channels = map[string]int64{string(model.SurveyAtDoor): k.turnout.Papers}
 	if phones := r.Responses - k.turnout.Papers; phones > 0 {
 		r.Channels[string(model.SurveyByPhone)] = phones
@@ -142,9 +143,9 @@ func removeRates(figures []opinion.Figure) {
 	}
 }
 
-// storeFinalTotal stores the total of an anonymous survey that has closed, unless it is stored already.
+// storeFinalTotal stores the total of an anonymous survey that has its result, unless it is stored already.
 func (s *Service) storeFinalTotal(ctx context.Context, k *storedFigures) error {
-	if !k.isClosed || k.whole != nil {
+	if !k.hasResult || k.whole != nil {
 		return nil
 	}
 	k.recounted = true // Replace a total that another replica has stored meanwhile, instead of adding to it.

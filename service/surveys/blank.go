@@ -10,8 +10,8 @@ import (
 	"gongdi/service/support/identity"
 )
 
-// PrintBlank writes a blank paper questionnaire to w. It rejects a survey that is printed on a motion's ballot papers,
-// and one that is closed.
+// PrintBlank writes a blank paper questionnaire to w, and records that the survey has papers. It rejects a survey that
+// is printed on a motion's ballot papers, and one that is closed.
 func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.Survey, w io.Writer) error {
 	switch {
 	case v.MotionID != "":
@@ -39,5 +39,8 @@ func (s *Service) PrintBlank(ctx context.Context, caller model.Caller, v *model.
 	if form.Code, err = s.Codes.SurveyCodeImage(ctx, v); err != nil {
 		return err
 	}
-	return document.WriteBlankSurvey(w, form)
+	if err := document.WriteBlankSurvey(w, form); err != nil || v.HasPapers {
+		return err
+	}
+	return s.recordPrinting(ctx, v.ID)
 }

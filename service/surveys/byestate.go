@@ -25,7 +25,7 @@ type EstateSurvey struct {
 	Answered    int64
 
 	// Consent counts the answers on consent to renewal (改造意愿). Consent and the following fields are set only once the
-	// survey is closed.
+	// survey has its result.
 	Consent *ConsentCount
 	// Grades holds the answer counts of the question Rated, grouped by satisfaction. It is zero if the survey's results
 	// are withheld, or if the options' labels contradict the satisfaction levels assigned to the options.
@@ -34,7 +34,8 @@ type EstateSurvey struct {
 	IsHidden      bool // the estate's results are withheld to protect anonymity
 	GradeConflict string
 	PhonesLeftOut bool // the anonymous survey has phone answers that are too few to count
-	LacksPhones   bool // those are over a tenth of its answers, so it gives no rate
+	IsPapersOnly  bool // its figures are therefore those of the papers alone
+	LacksPhones   bool // it gives no rate; see model.Survey.RateNeedsPhones
 	LacksPlaces   bool // the anonymous survey covers several estates, and has no complete figures for each
 }
 
@@ -115,7 +116,7 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	}
 	now := s.Now()
 	closed := slices.DeleteFunc(slices.Clone(asked), func(a *askedSurvey) bool {
-		return a.StatusAt(now) != model.SurveyClosed || !a.needsTallies()
+		return !a.HasResult(now) || !a.needsTallies()
 	})
 	if err := s.addEstatesAndTallies(tx, estateIDs, asked, closed); err != nil {
 		return nil, err
@@ -132,7 +133,7 @@ func (s *Service) ListRated(tx *gorm.DB, estateIDs []string) (map[string][]Estat
 	}
 	now := s.Now()
 	asked = slices.DeleteFunc(asked, func(a *askedSurvey) bool {
-		return a.StatusAt(now) != model.SurveyClosed || a.rated == nil
+		return !a.HasResult(now) || a.rated == nil
 	})
 	if err := s.addEstatesAndTallies(tx, estateIDs, asked, asked); err != nil {
 		return nil, err
@@ -294,7 +295,8 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 		if a.Anonymous {
 			e.IsHidden = t == nil && a.mayHaveAnswered(e)
 			e.PhonesLeftOut = a.turnout.CountLeftOut(counted) > 0
-			e.LacksPhones = a.turnout.LacksRate(counted)
+			e.IsPapersOnly = a.turnout.IsPapersOnly(counted)
+			e.LacksPhones = a.RateNeedsPhones && a.turnout.LacksRate(counted)
 			e.LacksPlaces = isWide(a.Survey) && a.countPlaced() != counted
 		}
 		if e.LacksPhones || e.LacksPlaces {

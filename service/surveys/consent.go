@@ -82,7 +82,7 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 	if i < 0 {
 		return nil, nil
 	}
-	isClosed := v.StatusAt(s.Now()) == model.SurveyClosed
+	isClosed := v.HasResult(s.Now())
 	out := &ConsentResults{Question: questions[i].Label}
 	out.Whole = PlaceConsent{Label: v.AudienceLabel, Homes: r.Base, IsFinal: isClosed && v.AudienceType == model.ToEstate}
 	out.Whole.IsHidden = r.Hidden

@@ -6,6 +6,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
+	"gongdi/service/waiting/answercount"
 )
 
 // RowsOfEstate lists this package's tables whose area_code is a copy of their estate's, and so must be updated when the
@@ -19,14 +20,15 @@ var RefreshLabels = registry.RefreshLabels("surveys", "audience_label", "audienc
 
 // communitySurveys selects the surveys that LeaveCommunitySurveys may have to transfer when the estate @estate moves
 // out of the community @from. Each is a published survey of a whole community, and its audience includes homes of that
-// estate. It is either managed by @from and not yet closed, or already managed by the street office @street. The column
+// estate. It is either managed by @from and has no result yet, or already managed by the street @street. The column
 // split is true if some homes in the survey's audience now lie outside the community that it was addressed to.
-const communitySurveys = `SELECT s.id, s.title, s.area_code, s.audience_id,
+const communitySurveys = `SELECT v.id, v.title, v.area_code, v.audience_id,
 EXISTS (SELECT 1 FROM survey_homes h JOIN estates e ON e.id = h.estate_id
-WHERE h.survey_id = s.id AND e.area_code <> s.audience_id) AS split
-FROM surveys s WHERE s.audience_type = 'community' AND s.stage = 'published'
-AND (s.area_code = @street OR s.area_code = @from AND s.closed_at IS NULL AND s.closes_at > @now)
-AND EXISTS (SELECT 1 FROM survey_homes h WHERE h.survey_id = s.id AND h.estate_id = @estate) ORDER BY s.id`
+WHERE h.survey_id = v.id AND e.area_code <> v.audience_id) AS split
+FROM surveys v WHERE v.audience_type = 'community' AND v.stage = 'published'
+AND (v.area_code = @street OR v.area_code = @from AND (v.closed_at IS NULL AND v.closes_at > @now
+OR ` + IsCounting + `))
+AND EXISTS (SELECT 1 FROM survey_homes h WHERE h.survey_id = v.id AND h.estate_id = @estate) ORDER BY v.id`
 
 type communitySurvey struct {
 	ID, Title, AreaCode, AudienceID string
@@ -34,16 +36,17 @@ type communitySurvey struct {
 }
 
 // LeaveCommunitySurveys runs when an estate moves to another community. The old community may have a community-wide
-// survey that includes the estate and has not closed. Such a survey is transferred to the street office, so that the
+// survey that includes the estate and has no result yet. Such a survey is transferred to the street, so that the
 // old community no longer sees the estate's answers. It is transferred back once all the surveyed homes lie in the old
 // community again.
 //
 // Hiding only the estate's rows would not suffice. The estate's answers could be derived from the totals by
 // subtraction, and an anonymous answer names no home to filter by.
 var LeaveCommunitySurveys = registry.FollowEstate("surveys", func(r *endings.Run, m registry.Relocation) error {
-	args := map[string]any{
-		"estate": r.EstateID, "from": m.From.AreaCode, "street": model.StreetOf(m.From.AreaCode), "now": r.Now,
-	}
+	args := answercount.Parameters(r.Now)
+	args["estate"] = r.EstateID
+	args["from"] = m.From.AreaCode
+	args["street"] = model.StreetOf(m.From.AreaCode)
 	var found []communitySurvey
 	if err := r.Tx.Raw(communitySurveys, args).Scan(&found).Error; err != nil {
 		return fmt.Errorf("find the community surveys of estate %s: %w", r.EstateID, err)

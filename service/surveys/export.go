@@ -48,7 +48,7 @@ func Templates() ([]Template, error) {
 func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	v := r.Survey
 	out := document.SurveyReport{
-		Title: v.Title, Audience: v.AudienceLabel, Base: r.Base, Responses: r.Responses, Rate: decimalText(r.Rate) + "%",
+		Title: v.Title, Audience: v.AudienceLabel, Base: r.Base, Responses: r.Responses, Rate: rateText(r.Rate),
 		Withheld: sayWithheld(r),
 		Period:   periodOf(v),
 		Unit:     map[model.SurveyUnit]string{model.PerHousehold: "一户一表", model.PerPerson: "按人"}[v.Unit],
@@ -96,6 +96,14 @@ func newSurveyReport(r *Results, earlier *Comparison) document.SurveyReport {
 	return out
 }
 
+// rateText returns a rate of response as it is printed, or "" for nil.
+func rateText(rate *opinion.Hundredths) string {
+	if rate == nil {
+		return ""
+	}
+	return decimalText(*rate) + "%"
+}
+
 // BuildReport returns the printable report of a survey's results, with the caller as its author. It includes the
 // comparison to an earlier round if there is one.
 func (s *Service) BuildReport(ctx context.Context, caller model.Caller, r *Results,
@@ -117,6 +125,9 @@ func (s *Service) BuildReport(ctx context.Context, caller model.Caller, r *Resul
 		return out, err
 	}
 	out.Entered += late
+	if r.Survey.IsCounting(s.Now()) && !r.Survey.Anonymous {
+		out.Entered += "纸质问卷还在录入，还没有出结果，数字会变。"
+	}
 	if out.Estates, err = s.nameEstates(ctx, r.Survey); err != nil {
 		return out, err
 	}
@@ -149,7 +160,7 @@ func earlierRound(c *Comparison) *document.SurveyRound {
 	v := c.Earlier.Survey
 	out := &document.SurveyRound{
 		Title: v.Title, Period: periodOf(v), Base: c.Earlier.Base, Responses: c.Earlier.Responses,
-		Rate: decimalText(c.Earlier.Rate) + "%", Few: c.Hidden,
+		Rate: rateText(c.Earlier.Rate), Few: c.Hidden,
 	}
 	if !c.SameRule {
 		out.Rule = "两轮对中间一级是否计入满意的口径不同，不比较满意率。"

@@ -18,6 +18,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
 	"gongdi/service/support/figurelog"
+	"gongdi/service/waiting/answercount"
 )
 
 const tallyField vault.Field = "survey_tally.state"
@@ -40,7 +41,7 @@ type storedFigures struct {
 	entries   []figurelog.Change // the change log entries that are counted in changes
 	changes   map[string]*opinion.Tally
 	recounted bool // changes cover every response, so the stored tallies must be ignored
-	isClosed  bool
+	hasResult bool
 	turnout   opinion.Turnout // of an anonymous survey
 }
 
@@ -50,7 +51,7 @@ func (s *Service) newStoredFigures(v *model.Survey) (*storedFigures, error) {
 		return nil, err
 	}
 	return &storedFigures{survey: v, questions: questions, blank: opinion.NewTally(questions, v.FairlyCounts),
-		changes: map[string]*opinion.Tally{}, isClosed: v.StatusAt(s.Now()) == model.SurveyClosed}, nil
+		changes: map[string]*opinion.Tally{}, hasResult: v.HasResult(s.Now())}, nil
 }
 
 func (k *storedFigures) tallyID(part string) string { return k.survey.ID + "/" + part }
@@ -325,11 +326,12 @@ func (k *storedFigures) addChanges(kept map[string]*opinion.Tally, prefix string
 }
 
 // toCatchUp selects the surveys whose stored tallies need updating: the named surveys in @ids, and the anonymous
-// surveys that have closed and lack their total. One that closed by the clock waits until @settled, when no replica
-// accepts answers any more.
-const toCatchUp = `SELECT s.* FROM surveys s WHERE s.id IN @ids AND s.anonymous = 0
-OR s.anonymous = 1 AND s.stage = 'published' AND (s.closes_at <= @settled OR s.closed_at IS NOT NULL)
-AND NOT EXISTS (SELECT 1 FROM survey_tallies t WHERE t.id = CONCAT(s.id, '/` + whole + `')) ORDER BY s.id`
+// surveys that have their result and lack their total. One that ended by the clock waits until @now, which lies so far
+// back that no replica accepts answers any more.
+const toCatchUp = `SELECT v.* FROM surveys v WHERE v.id IN @ids AND v.anonymous = 0
+OR v.anonymous = 1 AND v.stage = 'published' AND (v.closes_at <= @now OR v.closed_at IS NOT NULL)
+AND NOT ` + IsCounting + `
+AND NOT EXISTS (SELECT 1 FROM survey_tallies t WHERE t.id = CONCAT(v.id, '/` + whole + `')) ORDER BY v.id`
 
 // RefreshFigures brings the stored tallies of surveys up to date, so that a request for results has few answers left to
 // count.
@@ -339,7 +341,8 @@ func (s *Service) RefreshFigures(ctx context.Context) error {
 		return err
 	}
 	var behind []model.Survey
-	values := map[string]any{"settled": s.Now().Add(-extensionMargin), "ids": ids}
+	values := answercount.Parameters(s.Now().Add(-extensionMargin))
+	values["ids"] = ids
 	if err := s.DB.Read(ctx).Raw(toCatchUp, values).Scan(&behind).Error; err != nil {
 		return fmt.Errorf("find whose figures have fallen behind: %w", err)
 	}

@@ -11,70 +11,65 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// FindLateDeadline returns the time until which staff may still enter paper forms (补录) for a closed survey, or nil if
-// it accepts none now.
-func FindLateDeadline(v *model.Survey, now time.Time) *time.Time {
+// FindLateDeadline returns the time until which staff may still type papers for a closed survey, or nil if it takes
+// none now. After its counting only a named survey takes papers (补录), and one with a consent question takes none once
+// staff have closed it.
+func FindLateDeadline(v *model.Survey, questions []opinion.Question, now time.Time) *time.Time {
+	if v.IsCounting(now) {
+		return new(v.CountUntil())
+	}
 	deadline := v.EndsAt().AddDate(0, 0, model.LateAnswerDays)
-	if v.StatusAt(now) != model.SurveyClosed || v.Anonymous || v.MotionID != "" || v.Open || !now.Before(deadline) {
+	isFinal := v.Anonymous || v.MotionID != "" || v.Open || isConsentClosed(v, questions)
+	if v.StatusAt(now) != model.SurveyClosed || isFinal || !now.Before(deadline) {
 		return nil
 	}
 	return &deadline
 }
 
-// holdForReply locks a survey, checks that it accepts the reply now, and reports whether the reply is a late entry
-// after the close.
-func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (isLate bool, _ error) {
-	if !r.Late {
-		return false, s.holdOpen(tx, v)
-	}
-	held, err := store.LockOne[model.Survey](s.DB, tx, "survey", "surveys", v.ID)
-	if err != nil || held.StatusAt(s.Now()) == model.SurveyOpen {
-		return false, err
-	}
-	if FindLateDeadline(held, s.Now()) == nil {
-		return false, ErrNotOpen.WithDetail(fmt.Sprintf("只有实名问卷能补录，且须在截止后 %d 天内、公开结果前", model.LateAnswerDays))
-	}
-	return true, nil
+// isConsentClosed reports whether a survey has a consent question and staff have closed it (出结果).
+func isConsentClosed(v *model.Survey, questions []opinion.Question) bool {
+	return v.ClosedAt != nil && markedConsent(questions) >= 0
 }
 
-// checkLatePaper checks a paper survey form that staff enter after the survey has closed (补录). It rejects the form if
-// the home has a response that the form does not outrank. It also rejects the form if two thirds of the surveyed homes
-// in the estate have answered the question on consent to the renewal (改造意愿), because the outcome is then final.
-func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
-	paper *model.SurveyResponse) error {
-	const ofEstate = " WHERE survey_id = ? AND estate_id = ?"
-	var rows []model.SurveyResponse
-	query := "SELECT id, property_id, relation, channel, answers FROM survey_responses" + ofEstate
-	if err := tx.Raw(query, v.ID, paper.EstateID).Scan(&rows).Error; err != nil {
-		return fmt.Errorf("read an estate's answers to survey %s: %w", v.ID, err)
-	}
-	tally := opinion.NewTally(questions, v.FairlyCounts)
-	for _, row := range rows {
-		if row.PropertyID == paper.PropertyID {
-			if err := checkLateReplacement(&row, paper); err != nil {
-				return err
-			}
-		}
-		answers, err := s.answersOf(&row)
-		if err != nil {
-			return err
-		}
-		tally.Add(answers)
-	}
-	consent := markedConsent(questions)
-	if consent < 0 {
+// checkLateEntry returns ErrNotOpen unless a survey that is neither open nor being counted takes late papers.
+func checkLateEntry(v *model.Survey, now time.Time) error {
+	questions, err := Questions(v)
+	switch {
+	case err != nil:
+		return err
+	case FindLateDeadline(v, questions, now) != nil:
 		return nil
+	case isConsentClosed(v, questions):
+		return ErrNotOpen.WithDetail("这份问卷问了改造意愿，出结果以后不能再补录或撤回")
 	}
-	var homes int64
-	if err := tx.Raw("SELECT COUNT(*) FROM survey_homes"+ofEstate, v.ID, paper.EstateID).Scan(&homes).Error; err != nil {
-		return fmt.Errorf("count an estate's homes in survey %s: %w", v.ID, err)
+	return ErrNotOpen.WithDetail(fmt.Sprintf("只有实名问卷能补录，且须在截止后 %d 天内、公开结果前", model.LateAnswerDays))
+}
+
+// admitPaper locks a named survey for a paper that staff type, and returns its current row. The first paper makes sure
+// that the survey is counted. If the survey asks consent, it does so after the scheduled end too, so that the verdict
+// does not depend on when the typing began.
+func (s *Service) admitPaper(tx *gorm.DB, v *model.Survey, isLate bool) (*model.Survey, error) {
+	held, err := s.holdForTyping(tx, v, isLate)
+	if err != nil {
+		return nil, err
 	}
-	figure := tally.Figure(consent)
-	participating, agree := figure.CountConsent()
-	if hasQuorum, _ := opinion.DecideConsent(homes, participating, agree); hasQuorum {
-		return ErrNotOpen.WithDetail("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
+	if held.HasResult(s.Now()) {
+		questions, err := Questions(held)
+		if err != nil || markedConsent(questions) < 0 {
+			return held, err
+		}
 	}
-	return nil
+	return held, recordPapers(tx, held)
+}
+
+// checkLatePaper checks a paper that staff enter after a survey has its result (补录). It rejects the paper if the home
+// has a response that the paper does not outrank.
+func (s *Service) checkLatePaper(tx *gorm.DB, paper *model.SurveyResponse) error {
+	earlier, err := s.lockResponse(tx, paper.SurveyID, paper.PartyID)
+	if err != nil || earlier.ID == "" {
+		return err
+	}
+	return checkLateReplacement(earlier, paper)
 }
 
 // checkLateReplacement returns an error unless the home's earlier response is a tenant's or relative's, and the late
@@ -86,7 +81,7 @@ func checkLateReplacement(earlier, paper *model.SurveyResponse) error {
 	case isFinal(earlier), earlier.Channel == model.SurveyAccepted:
 		return ErrOwnerAnswered
 	}
-	return ErrNotOpen.WithDetail("这户已有回答。截止后只能补录没有作答的户，或者用产权人的问卷替换租户、家里人的")
+	return ErrNotOpen.WithDetail("这户已有回答。出结果后只能补录没有作答的户，或者用产权人的问卷替换租户、家里人的")
 }
 
 // describeLate returns a sentence on how many responses staff entered or accepted after the close, or "" if there are

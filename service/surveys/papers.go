@@ -18,15 +18,19 @@ var (
 	ErrFull    = fault.New(fault.Conflict, "survey_papers_full", "纸质问卷的份数已经和户数一样多，不能再录入；录重了的请先撤回")
 )
 
-// AddPaper stores a paper of an open anonymous survey, without a door. A household survey takes at most as many papers
-// as it has homes; phone answers do not count towards that limit.
+// AddPaper stores a paper of an anonymous survey that is open or being counted, without a door. A household survey
+// takes at most as many papers as it has homes; phone answers do not count towards that limit.
 func (s *Service) AddPaper(ctx context.Context, caller model.Caller, v *model.Survey,
 	form FilledForm) (paperID string, _ error) {
 	if !v.Anonymous {
 		return "", ErrNamed
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
-		if err := s.holdOpen(tx, v); err != nil {
+		held, err := s.holdForTyping(tx, v, false)
+		if err != nil {
+			return "", err
+		}
+		if err := recordPapers(tx, held); err != nil {
 			return "", err
 		}
 		_, answers, err := form.Validate(v)
@@ -77,12 +81,12 @@ func (s *Service) ListPapers(ctx context.Context, caller model.Caller, v *model.
 	}, offset, limit)
 }
 
-// DeletePaper takes back a paper of an anonymous survey that is still open.
+// DeletePaper takes back a paper of an anonymous survey that is open or being counted.
 func (s *Service) DeletePaper(ctx context.Context, caller model.Caller, v *model.Survey, paperID string) error {
 	where, args := wherePapersOf(caller, v)
 	args = append(args, paperID)
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := s.holdOpen(tx, v); err != nil {
+		if _, err := s.holdForTyping(tx, v, false); err != nil {
 			return err
 		}
 		err := store.ExecOrFail(tx, fault.ErrNotFound, "take back a paper of survey "+v.ID,

@@ -69,7 +69,7 @@ func (s *Service) publishDraft(tx *gorm.DB, v *model.Survey) error {
 	return markOverall(v)
 }
 
-// Close closes a published survey before its scheduled end.
+// Close gives a published survey its result (出结果). It closes the survey if that is still open, and ends its counting.
 func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	v, err := s.changeSurvey(ctx, caller, id, "close", func(tx *gorm.DB, v *model.Survey) error {
 		if v.Stage != model.SurveyPublished || v.ClosedAt != nil {
@@ -92,12 +92,12 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 	})
 }
 
-// SetResultsPublic makes the results of a closed survey public, or hides them again.
+// SetResultsPublic makes the results of a survey that has them public, or hides them again.
 func (s *Service) SetResultsPublic(ctx context.Context, caller model.Caller, id string,
 	open bool) (*model.Survey, error) {
 	return s.changeSurvey(ctx, caller, id, map[bool]string{true: "open results", false: "withdraw results"}[open],
 		func(_ *gorm.DB, v *model.Survey) error {
-			if v.StatusAt(s.Now()) != model.SurveyClosed {
+			if !v.HasResult(s.Now()) {
 				return ErrNotOver
 			}
 			v.Open = open

@@ -63,8 +63,8 @@ func sayPapersAndPhones(r *Results) string {
 	switch {
 	case r.IsRunning && phones == 0:
 		text += "手机作答满 5 份才显示份数。"
-	case r.PhonesLeftOut && phones == 0:
-		text += "手机作答不足 5 份，为保护匿名没有计入。"
+	case r.IsPapersOnly:
+		text += "手机作答不足 5 份，为保护匿名没有计入，仅按纸质问卷统计。"
 	case r.PhonesLeftOut:
 		text += fmt.Sprintf("手机 %d 份，其后的手机作答太少，为保护匿名没有计入。", phones)
 	default:
@@ -80,7 +80,7 @@ func sayPapersAndPhones(r *Results) string {
 func sayWithheld(r *Results) string {
 	switch {
 	case r.IsRunning:
-		return "匿名问卷截止后才有结果。"
+		return "匿名问卷截止、纸质问卷录完以后才有结果。"
 	case r.Hidden:
 		return "匿名问卷计入的答卷不足五份，不公布结果。"
 	}

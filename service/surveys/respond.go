@@ -29,7 +29,7 @@ type Reply struct {
 	Ticked   []string          `json:"sensitive_consents,omitempty" maxItems:"100"`
 	Scans    []string          `json:"scan_file_ids,omitempty" maxItems:"20" doc:"the file ids of scans of the paper form"`
 	TakeBack bool              `json:"take_back,omitempty" doc:"deletes the response that staff entered or accepted for the home; visit must not be answered"`
-	Late     bool              `json:"late,omitempty" doc:"allows the request after the survey's close, until late_until, to enter a response for a home that has none or to take back a late response"`
+	Late     bool              `json:"late,omitempty" doc:"allows the request after the survey has its result, until late_until, to enter a response for a home that has none or to take back a late response"`
 
 	attach func(tx *gorm.DB, responseID string) error
 }
@@ -150,13 +150,13 @@ func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, v *model.
 	}
 	if r.Visit != model.VisitAnswered {
 		return store.Do(ctx, s.DB, func(tx *gorm.DB) (*Receipt, error) {
-			isLate, err := s.holdForReply(tx, v, r)
+			held, err := s.holdForTyping(tx, v, r.Late)
 			if err != nil {
 				return nil, err
 			}
 			visit := r.Visit
 			if r.TakeBack {
-				restored, err := s.takeBack(ctx, tx, caller, v, h.PropertyID, isLate)
+				restored, err := s.takeBack(ctx, tx, caller, v, h.PropertyID, held.HasResult(s.Now()))
 				if err != nil {
 					return nil, err
 				}
@@ -187,6 +187,15 @@ func (s *Service) holdOpen(tx *gorm.DB, v *model.Survey) error {
 	return err
 }
 
+// holdForReply locks a named survey, checks that it takes the reply now, and returns it. Only a paper is taken after
+// the scheduled end.
+func (s *Service) holdForReply(tx *gorm.DB, v *model.Survey, r Reply) (*model.Survey, error) {
+	if r.Visit == model.VisitAnswered {
+		return s.admitPaper(tx, v, r.Late)
+	}
+	return v, s.holdOpen(tx, v)
+}
+
 // takeReply validates a response to a named survey and stores it atomically.
 func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 	from func(*gorm.DB) (*model.SurveyResponse, error)) (*Receipt, error) {
@@ -194,7 +203,7 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		return nil, ErrWithMotion.WithExtra("motion_id", v.MotionID)
 	}
 	save := func(tx *gorm.DB) (*Receipt, error) {
-		isLate, err := s.holdForReply(tx, v, r)
+		held, err := s.holdForReply(tx, v, r)
 		if err != nil {
 			return nil, err
 		}
@@ -202,8 +211,8 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 		if err != nil {
 			return nil, err
 		}
-		row.Late = isLate
-		if err := s.saveResponse(tx, v, row, FilledForm{Answers: r.Answers, Ticked: r.Ticked}); err != nil {
+		row.Late = row.Channel == model.SurveyAtDoor && held.StatusAt(s.Now()) == model.SurveyClosed
+		if err := s.saveResponse(tx, held, row, FilledForm{Answers: r.Answers, Ticked: r.Ticked}); err != nil {
 			return nil, err
 		}
 		if r.attach != nil {
@@ -234,8 +243,8 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 	if err := s.lockHome(tx, v.ID, row.PropertyID); err != nil {
 		return err
 	}
-	if row.Late && row.Channel == model.SurveyAtDoor {
-		if err := s.checkLatePaper(tx, v, questions, row); err != nil {
+	if row.Late && row.Channel == model.SurveyAtDoor && v.HasResult(s.Now()) {
+		if err := s.checkLatePaper(tx, row); err != nil {
 			return err
 		}
 	}

@@ -33,12 +33,12 @@ const (
 // Results holds the aggregated results of a survey.
 type Results struct {
 	Survey    *model.Survey
-	Base      int64 // number of homes in the audience
-	Responses int64 // in an anonymous survey, without phone answers that are too few to count
-	Counted   int64 // number of responses included in the figures; 0 until an anonymous survey closes
-	Rate      opinion.Hundredths
-	Channels  map[string]int64 // number of responses by channel
-	Visits    map[string]int64 // number of homes by the outcome of the latest door visit
+	Base      int64               // number of homes in the audience
+	Responses int64               // in an anonymous survey, without phone answers that are too few to count
+	Counted   int64               // number of responses included in the figures; 0 until an anonymous survey has its result
+	Rate      *opinion.Hundredths // see opinion.ResponseRate
+	Channels  map[string]int64    // number of responses by channel
+	Visits    map[string]int64    // number of homes by the outcome of the latest door visit
 	// Hidden is true if the survey's statistics are withheld because IsRunning is set, or fewer than five responses are
 	// counted. This applies only to anonymous surveys and to results shown to the public.
 	Hidden    bool
@@ -46,9 +46,10 @@ type Results struct {
 	Slices    []Slice
 	Kept      bool // the survey supports the requested breakdown
 
-	IsRunning     bool // the survey is anonymous and has not closed
+	IsRunning     bool // the survey is anonymous and has no result yet
 	PhonesLeftOut bool // the anonymous survey closed with phone answers that are too few to count
-	LacksRate     bool // those are over a tenth of all answers, so Questions has no satisfaction rates
+	IsPapersOnly  bool // its figures are therefore those of the papers alone
+	LacksRate     bool // Questions has no satisfaction rates; see model.Survey.RateNeedsPhones
 
 	turnout opinion.Turnout // of an anonymous survey; not for staff
 	entered *opinion.Tally  // tally of the responses that staff entered at the door; nil if there are none
@@ -59,7 +60,7 @@ type Slice struct {
 	Key, Label string
 	Base       int64 // number of homes in the subgroup; 0 for a breakdown by relation or channel
 	Responses  int64
-	Rate       opinion.Hundredths
+	Rate       *opinion.Hundredths
 	Hidden     bool // withheld because fewer than five took part, or because subtraction would reveal such a group
 	Questions  []opinion.Figure
 
@@ -131,8 +132,8 @@ func wholeResults(k *storedFigures) *Results {
 		return anonymousResults(k)
 	}
 	all := k.wholeNow()
-	return &Results{Survey: v, Base: v.Base, Counted: all.N, Responses: all.N, Rate: opinion.Percent(all.N, v.Base),
-		Questions: all.Figures()}
+	return &Results{Survey: v, Base: v.Base, Counted: all.N, Responses: all.N,
+		Rate: opinion.ResponseRate(all.N, v.Base), Questions: all.Figures()}
 }
 
 // addParts adds to r the response counts by channel, the requested breakdown and the door visit counts.
@@ -267,7 +268,7 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, parts ma
 		if t := parts[out[i].Key]; t != nil {
 			out[i].Responses = t.N
 		}
-		out[i].Rate = opinion.Percent(out[i].Responses, out[i].Base)
+		out[i].Rate = opinion.ResponseRate(out[i].Responses, out[i].Base)
 	}
 	if v.Anonymous {
 		estates := parts
@@ -282,7 +283,7 @@ func (s *Service) readSlices(db *gorm.DB, k *storedFigures, by Slicing, parts ma
 	for i := range out {
 		switch t := parts[out[i].Key]; {
 		case out[i].Hidden:
-			out[i].Responses, out[i].Rate = 0, 0
+			out[i].Responses, out[i].Rate = 0, nil
 		case t == nil:
 			out[i].Questions = k.blank.Figures()
 		default:

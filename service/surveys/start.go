@@ -20,7 +20,7 @@ var (
 
 // StartSatisfaction creates and publishes the short satisfaction survey for one estate. It opens at once and is not
 // anonymous, and staff may read its answers by door number. It returns ErrRunning if a published survey of overall
-// satisfaction covers the whole estate and has not closed yet. A failure leaves no draft.
+// satisfaction covers the whole estate and has no result yet. A failure leaves no draft.
 func (s *Service) StartSatisfaction(ctx context.Context, caller model.Caller, estateID string, closesAt time.Time,
 	fairlyCounts bool) (*model.Survey, error) {
 	t, err := TemplateOf("satisfaction_short")
@@ -52,8 +52,8 @@ func (s *Service) StartSatisfaction(ctx context.Context, caller model.Caller, es
 	})
 }
 
-// checkNoneRuns returns ErrRunning if a published survey of overall satisfaction covers the whole estate and has not
-// closed yet. It locks the estate, so that the second of two concurrent starts sees the first.
+// checkNoneRuns returns ErrRunning if a published survey of overall satisfaction covers the whole estate and has no
+// result yet. It locks the estate, so that the second of two concurrent starts sees the first.
 func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 	if err := s.DB.LockRows(tx, "estates", "id = ?", estateID); err != nil {
 		return err
@@ -62,7 +62,7 @@ func (s *Service) checkNoneRuns(tx *gorm.DB, estateID string) error {
 	if err != nil {
 		return err
 	}
-	if e := FindLatestRound(all[estateID]); e != nil && e.Survey.StatusAt(s.Now()) != model.SurveyClosed {
+	if e := FindLatestRound(all[estateID]); e != nil && !e.Survey.HasResult(s.Now()) {
 		return ErrRunning.WithExtra("survey_id", e.Survey.ID)
 	}
 	return nil

@@ -50,7 +50,7 @@ var (
 	ErrNotPublished  = fault.New(fault.Conflict, "survey_not_published", "问卷还没有发布，或已经结束")
 	ErrNotOpen       = fault.New(fault.Conflict, "survey_not_open", "问卷尚未开始或已经截止")
 	ErrOver          = fault.New(fault.Conflict, "survey_over", "截止时间已经过去，请修改后再发布")
-	ErrNotOver       = fault.New(fault.Conflict, "survey_still_open", "问卷截止后才能公开结果")
+	ErrNotOver       = fault.New(fault.Conflict, "survey_still_open", "问卷截止并出结果后才能公开")
 	ErrOwnerAnswered = fault.New(fault.Conflict, "owner_has_answered", "业主已经作答，本户以业主的回答为准")
 	ErrWithMotion    = fault.New(fault.Conflict, "survey_with_motion", "这份问卷印在征询表上，随意愿征询一起发布、作答和截止，请使用征询表")
 	ErrAnswered      = fault.New(fault.Conflict, "survey_answered", "您已经参加过这次匿名问卷，答案不能更改")

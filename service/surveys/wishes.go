@@ -14,7 +14,7 @@ import (
 type WishPart struct {
 	Key, Label      string
 	Base, Responses int64 // number of homes; number of responses
-	Rate            opinion.Hundredths
+	Rate            *opinion.Hundredths
 	Hidden          bool // withheld to protect the respondents of an anonymous survey
 	Wishes          []opinion.Wish
 }

@@ -51,7 +51,7 @@ func TestAnAnonymousSurveyHasNoDoorsAndNoFiguresUntilItsClose(t *testing.T) {
 		for _, words := range []string{"/texts", "/answers.csv"} {
 			e.Get(e.clerk, path+words).Want(200).Lacks("的话")
 		}
-		wantPrinted(t, e.Get(e.clerk, path+"/report.pdf"), "截止后才有结果")
+		wantPrinted(t, e.Get(e.clerk, path+"/report.pdf"), "录完以后才有结果")
 
 		e.closeSurvey(id)
 		for _, when := range []string{"before the job", "after the job", "erased"} {
@@ -76,8 +76,8 @@ func TestFewerThanFivePhoneAnswersAreInNoFigure(t *testing.T) {
 			papers, phones int
 			rate, lack     string
 		}{
-			{9, 1, "100", ""}, // a tenth is not over a tenth
-			{8, 1, "null", "手机作答不足5份，未能计入"},
+			{9, 1, "100", "仅按纸质问卷统计"},
+			{5, 4, "100", "仅按纸质问卷统计"},
 			{4, 1, "null", "为保护匿名不公布"},
 			{0, 4, "null", "为保护匿名不公布"},
 			{0, 5, "0", ""},
@@ -102,7 +102,7 @@ func TestFewerThanFivePhoneAnswersAreInNoFigure(t *testing.T) {
 				apitest.Check(t, r.Surveys.RefreshFigures(t.Context()))
 			}
 		}
-		wantPrinted(t, r.Get(r.clerk, ratesReport+".pdf"), "为保护匿名没有计入：小区00", "未能计入）：小区01")
+		wantPrinted(t, r.Get(r.clerk, ratesReport+".pdf"), "为保护匿名没有计入：小区00、小区01", "仅按纸质问卷统计：小区00、小区01")
 	}, 9, 9, 5, 5, 5)
 }
 

@@ -34,6 +34,7 @@ func TestPapersTypedOnTheMorningAfterTheCloseJoinTheirSurvey(t *testing.T) {
 		}
 		closesAt := e.Get(e.clerk, path).Lacks("late_until").Text("closes_at")
 		wait(40 * time.Hour)
+		e.closeSurvey(id)
 		e.Get(e.clerk, path+"/results").Has(`"satisfaction_rate":61.11`)
 
 		paper := latePaper(object{"s": "satisfied"})
@@ -58,23 +59,6 @@ func TestPapersTypedOnTheMorningAfterTheCloseJoinTheirSurvey(t *testing.T) {
 		e.putPaper(id, homes[20], paper).Want(200)
 		wait(time.Minute)
 		e.putPaper(id, homes[21], paper).Code(409, "survey_not_open")
-	})
-}
-
-func TestLatePapersWithAConsentAreTakenOnlyForAnEstateBelowTwoThirds(t *testing.T) {
-	t.Parallel()
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		e := openSmallEstates(t, h, 6, 6)
-		id := e.askCommunity(false)
-		e.enterForms(id, 0, "yynn")
-		e.enterForms(id, 1, "yyy-")
-		e.closeSurvey(id)
-		paper := latePaper(object{"c": true})
-		e.putPaper(id, e.homes[0][4], paper).Code(409, "survey_not_open")
-		e.putPaper(id, e.homes[1][4], paper).Want(200)
-		e.putPaper(id, e.homes[1][5], paper).Code(409, "survey_not_open")
-		e.wantAgreement(e.ids[0], "survey not_passed 同意 2/6 户")
-		e.wantAgreement(e.ids[1], "survey passed 同意 4/6 户")
 	})
 }
 

@@ -38,12 +38,14 @@ type SurveyBody struct {
 	ClosesAt     time.Time               `json:"closes_at"`
 	ClosedAt     *time.Time              `json:"closed_at,omitempty" doc:"the time when staff closed the survey, if that was before closes_at"`
 	Status       model.SurveyStatus      `json:"status" enum:"@survey_status"`
+	Counting     bool                    `json:"counting" doc:"true if the survey has reached closes_at and staff still type its papers; it has no result until they close it, or 30 days have passed"`
 	Version      int                     `json:"version"`
 	FollowsID    string                  `json:"follows_id,omitempty" doc:"the id of the earlier survey of which this survey is a new version or the next round"`
 	MotionID     string                  `json:"motion_id,omitempty"`
 	ResultsOpen  bool                    `json:"results_open" doc:"whether the survey's results are public"`
 
-	LateUntil      *time.Time `json:"late_until,omitempty" doc:"for staff: the deadline for entering late paper forms (补录); returned while the closed survey still accepts them"`
+	HasPapers      bool       `json:"has_papers,omitempty" doc:"for staff: true if the form was printed or a paper was typed, so that the survey is counted after closes_at"`
+	LateUntil      *time.Time `json:"late_until,omitempty" doc:"for staff: the deadline for typing papers, in the counting or as late papers (补录); returned while the closed survey still accepts them"`
 	GradeConflicts []string   `json:"grade_conflicts,omitempty" doc:"for staff: warnings about option labels that contradict the satisfaction grades they are counted as"`
 }
 
@@ -58,7 +60,7 @@ func Survey(v *model.Survey, now time.Time) SurveyBody {
 		Audience:  noticebody.AudienceBody{Type: v.AudienceType, ID: v.AudienceID, Label: v.AudienceLabel},
 		ByDoor:    v.ByDoor,
 		Anonymous: v.Anonymous, FairlyCounts: v.FairlyCounts, OpensAt: v.OpensAt, ClosesAt: v.ClosesAt,
-		Status: v.StatusAt(now), ClosedAt: closedAt,
+		Status: v.StatusAt(now), Counting: v.IsCounting(now), ClosedAt: closedAt,
 		Version: v.Version, FollowsID: v.FollowsID, MotionID: v.MotionID, ResultsOpen: v.Open,
 	}
 }

@@ -86,23 +86,24 @@ type SliceBody struct {
 
 // ResultsBody holds the statistics of a survey.
 type ResultsBody struct {
-	Base          int64              `json:"base" doc:"the number of homes in the survey's audience"`
-	Responses     int64              `json:"responses" doc:"the number of responses; in an anonymous survey, phone answers are included from five on"`
-	Rate          opinion.Hundredths `json:"response_rate" doc:"responses as a percentage of base"`
-	Counted       int64              `json:"counted" doc:"the number of responses included in the figures; equal to responses, but 0 until an anonymous survey closes"`
-	Suppressed    bool               `json:"suppressed" doc:"true if the figures are withheld: in an anonymous survey until it has closed with five counted responses, and in public results with fewer than five"`
-	PhonesLeftOut bool               `json:"phones_left_out,omitempty" doc:"true if an anonymous survey closed with fewer than five phone answers, which are in no figure"`
-	LacksRate     bool               `json:"lacks_rate,omitempty" doc:"true if the phone answers left out are over a tenth of all answers; the questions then have no satisfaction rate or score"`
-	FairlyCounts  bool               `json:"fairly_counts" doc:"whether 基本满意 counts as satisfied"`
-	Weights       map[string]int64   `json:"weights" doc:"the points of each grade in the satisfaction score, by grade code"`
-	Channels      map[string]int64   `json:"channels,omitempty" doc:"the number of responses by channel; an anonymous survey has door for its papers, and mini_program once phone answers count"`
-	Visits        map[string]int64   `json:"visits,omitempty" doc:"the number of homes by the outcome of their latest door visit"`
-	Questions     []FigureBody       `json:"questions"`
-	By            surveys.Slicing    `json:"by,omitempty" enum:"@survey_slice"`
-	SlicesKept    bool               `json:"slices_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only those by estate and building that a release up to 0.7.0 stored"`
-	Slices        []SliceBody        `json:"slices,omitempty"`
-	Compared      *ComparedBody      `json:"compared,omitempty" doc:"for staff: the comparison with the previous round, or with the survey named in the parameter compare"`
-	Consent       *SurveyConsentBody `json:"consent,omitempty" doc:"for staff: the result of the consent question (改造意愿), if the survey has one"`
+	Base          int64               `json:"base" doc:"the number of homes in the survey's audience"`
+	Responses     int64               `json:"responses" doc:"the number of responses; in an anonymous survey, phone answers are included from five on"`
+	Rate          *opinion.Hundredths `json:"response_rate,omitempty" doc:"responses as a percentage of base; omitted if there are more responses than homes"`
+	Counted       int64               `json:"counted" doc:"the number of responses included in the figures; equal to responses, but 0 until an anonymous survey has closed and its counting has ended"`
+	Suppressed    bool                `json:"suppressed" doc:"true if the figures are withheld: in an anonymous survey until it has its result with five counted responses, and in public results with fewer than five"`
+	PhonesLeftOut bool                `json:"phones_left_out,omitempty" doc:"true if an anonymous survey closed with fewer than five phone answers, which are in no figure"`
+	PapersOnly    bool                `json:"papers_only,omitempty" doc:"true if phone answers are left out, and the figures are those of the papers alone"`
+	LacksRate     bool                `json:"lacks_rate,omitempty" doc:"true if the survey ended under a release up to 0.8.0, and the phone answers left out are over a tenth of all answers; the questions then have no satisfaction rate or score"`
+	FairlyCounts  bool                `json:"fairly_counts" doc:"whether 基本满意 counts as satisfied"`
+	Weights       map[string]int64    `json:"weights" doc:"the points of each grade in the satisfaction score, by grade code"`
+	Channels      map[string]int64    `json:"channels,omitempty" doc:"the number of responses by channel; an anonymous survey has door for its papers, and mini_program once phone answers count"`
+	Visits        map[string]int64    `json:"visits,omitempty" doc:"the number of homes by the outcome of their latest door visit"`
+	Questions     []FigureBody        `json:"questions"`
+	By            surveys.Slicing     `json:"by,omitempty" enum:"@survey_slice"`
+	SlicesKept    bool                `json:"slices_kept" doc:"true if the breakdown requested with by is available; an anonymous survey has only those by estate and building that a release up to 0.7.0 stored"`
+	Slices        []SliceBody         `json:"slices,omitempty"`
+	Compared      *ComparedBody       `json:"compared,omitempty" doc:"for staff: the comparison with the previous round, or with the survey named in the parameter compare"`
+	Consent       *SurveyConsentBody  `json:"consent,omitempty" doc:"for staff: the result of the consent question (改造意愿), if the survey has one"`
 }
 
 // SurveyResults converts a survey's statistics to their response body.
@@ -112,7 +113,7 @@ func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 		FairlyCounts: r.Survey.FairlyCounts,
 		Weights:      map[string]int64{}, Channels: r.Channels, Visits: r.Visits, Questions: Figures(r.Questions),
 		By:         by,
-		SlicesKept: r.Kept, PhonesLeftOut: r.PhonesLeftOut, LacksRate: r.LacksRate,
+		SlicesKept: r.Kept, PhonesLeftOut: r.PhonesLeftOut, PapersOnly: r.IsPapersOnly, LacksRate: r.LacksRate,
 	}
 	for i, g := range opinion.Grades {
 		body.Weights[g.Code] = opinion.Weights[i]
@@ -125,7 +126,7 @@ func SurveyResults(r *surveys.Results, by surveys.Slicing) ResultsBody {
 		if !s.Hidden {
 			b.Responses = &s.Responses
 			if s.Base > 0 {
-				b.Rate = &s.Rate
+				b.Rate = s.Rate
 			}
 		}
 		body.Slices = append(body.Slices, b)
@@ -148,16 +149,16 @@ type ChangeBody struct {
 
 // ComparedBody compares a survey with another one, usually its previous round.
 type ComparedBody struct {
-	SurveyID     string             `json:"survey_id"`
-	Title        string             `json:"title"`
-	OpensAt      time.Time          `json:"opens_at"`
-	ClosesAt     time.Time          `json:"closes_at"`
-	Base         int64              `json:"base" doc:"the number of homes in the earlier round's audience"`
-	Responses    int64              `json:"responses"`
-	Rate         opinion.Hundredths `json:"response_rate"`
-	FairlyCounts bool               `json:"fairly_counts"`
-	Suppressed   bool               `json:"suppressed" doc:"true if the comparison is withheld because one of the surveys is anonymous and withholds its figures"`
-	Questions    []ChangeBody       `json:"questions" doc:"the comparison of the questions that both rounds have, matched by code, type and scale; questions with a grade_conflict are left out"`
+	SurveyID     string              `json:"survey_id"`
+	Title        string              `json:"title"`
+	OpensAt      time.Time           `json:"opens_at"`
+	ClosesAt     time.Time           `json:"closes_at"`
+	Base         int64               `json:"base" doc:"the number of homes in the earlier round's audience"`
+	Responses    int64               `json:"responses"`
+	Rate         *opinion.Hundredths `json:"response_rate,omitempty"`
+	FairlyCounts bool                `json:"fairly_counts"`
+	Suppressed   bool                `json:"suppressed" doc:"true if the comparison is withheld because one of the surveys is anonymous and withholds its figures"`
+	Questions    []ChangeBody        `json:"questions" doc:"the comparison of the questions that both rounds have, matched by code, type and scale; questions with a grade_conflict are left out"`
 }
 
 // Compared converts the comparison of two survey rounds to its response body. It returns nil for nil.
@@ -215,7 +216,7 @@ func SurveyWishes(w *surveys.Wishes, by surveys.Slicing) WishesBody {
 func wishPart(p surveys.WishPart) WishPartBody {
 	b := WishPartBody{Key: p.Key, Label: p.Label, Base: p.Base, Suppressed: p.Hidden, Wishes: p.Wishes}
 	if !p.Hidden {
-		b.Responses, b.Rate = &p.Responses, &p.Rate
+		b.Responses, b.Rate = &p.Responses, p.Rate
 	}
 	return b
 }

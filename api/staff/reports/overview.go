@@ -146,16 +146,17 @@ type doneBody struct {
 }
 
 type satisfactionBody struct {
-	SurveyID  string                  `json:"survey_id"`
-	Title     string                  `json:"title"`
-	Audience  string                  `json:"audience"`
-	Round     int                     `json:"round"`
-	ClosesAt  time.Time               `json:"closes_at"`
-	Base      int64                   `json:"base"`
-	Responses int64                   `json:"responses"`
-	Hidden    bool                    `json:"hidden" doc:"true if the survey's results are withheld because too few people answered"`
-	Questions []surveybody.FigureBody `json:"questions"`
-	Rated     string                  `json:"rated_question,omitempty" doc:"the code of the overall satisfaction question, or else of the first satisfaction question; omitted if the survey asks for consent to renewal or goes with a ballot"`
+	SurveyID   string                  `json:"survey_id"`
+	Title      string                  `json:"title"`
+	Audience   string                  `json:"audience"`
+	Round      int                     `json:"round"`
+	ClosesAt   time.Time               `json:"closes_at"`
+	Base       int64                   `json:"base"`
+	Responses  int64                   `json:"responses"`
+	PapersOnly bool                    `json:"papers_only,omitempty" doc:"true if an anonymous survey leaves out its few phone answers, so that the figures are those of the papers alone"`
+	Hidden     bool                    `json:"hidden" doc:"true if the survey's results are withheld because too few people answered"`
+	Questions  []surveybody.FigureBody `json:"questions"`
+	Rated      string                  `json:"rated_question,omitempty" doc:"the code of the overall satisfaction question, or else of the first satisfaction question; omitted if the survey asks for consent to renewal or goes with a ballot"`
 }
 
 func maybeCount(c *vote.Count) api.Maybe[votebody.Count] {
@@ -188,7 +189,8 @@ func (h *handlers) showOverview(ctx context.Context, in *AreaQuery) (*api.Body[o
 			SurveyID: s.SurveyID, Title: s.Title, Audience: s.Audience, Round: s.Round,
 			ClosesAt: s.Results.Survey.ClosesAt,
 			Base:     s.Results.Base, Responses: s.Results.Responses, Hidden: s.Results.Hidden,
-			Questions: surveybody.Figures(s.Questions), Rated: s.Rated,
+			PapersOnly: s.Results.IsPapersOnly,
+			Questions:  surveybody.Figures(s.Questions), Rated: s.Rated,
 		})
 	}
 	return api.Answer(body), nil

@@ -18,7 +18,7 @@ func (h *handlers) registerPapers(a *api.API) {
 		"list the papers of an anonymous survey that the caller may take back, without their answers",
 		model.EnterSurveys)), h.listPapers)
 	api.HandleOn(a, h.onSurvey(staff.DeleteRoute("/surveys/{id}/papers/{paper_id}", staff.SurveysTag,
-		"take back a paper of an anonymous survey, until the close", model.EnterSurveys)), h.deletePaper)
+		"take back a paper of an anonymous survey, until it has its result", model.EnterSurveys)), h.deletePaper)
 }
 
 type addedSurveyPaper struct {

@@ -31,8 +31,8 @@ func (h *handlers) registerSurveys(a *api.API) {
 		"copy a survey into a draft, as a new version or the next round", model.WriteSurveys)), h.copySurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
 		"publish a survey, which freezes it, and notify its audience", model.WriteSurveys)), h.publishSurvey)
-	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag, "end a survey before its time",
-		model.WriteSurveys)), h.closeSurvey)
+	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag,
+		"end a survey before its time, or end its counting", model.WriteSurveys)), h.closeSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,
 		"make a survey's results public, or private again", model.WriteSurveys)), h.openResults)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}/doors", staff.SurveysTag,
@@ -87,7 +87,8 @@ func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surve
 	}
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	whole.GradeConflicts = opinion.GradeConflicts(whole.Questions)
-	whole.LateUntil = surveys.FindLateDeadline(v, h.Surveys.Now())
+	whole.HasPapers = v.HasPapers
+	whole.LateUntil = surveys.FindLateDeadline(v, whole.Questions, h.Surveys.Now())
 	whole.Warnings = surveybody.ListWarnings(v, whole.Questions)
 	return api.Answer(whole), err
 }
@@ -111,7 +112,8 @@ func (h *handlers) listSurveys(ctx context.Context,
 			return nil, err
 		}
 		bodies[i] = surveybody.Survey(&rows[i], now)
-		bodies[i].LateUntil = surveys.FindLateDeadline(&rows[i], now)
+		bodies[i].HasPapers = rows[i].HasPapers
+		bodies[i].LateUntil = surveys.FindLateDeadline(&rows[i], questions, now)
 		bodies[i].GradeConflicts = opinion.GradeConflicts(questions)
 	}
 	return api.AnswerPage(bodies, total, nil)

@@ -131,7 +131,7 @@ func FindWay(p Progress) Way {
 	w.Next = p.offerRecord(p.findNext(w.Stage))
 	w.Lacking = slices.Concat(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage), p.listOptional(w.Stage))
 	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage) &&
-		w.Next.Code != way.CheckRecord && w.Next.Code != way.AnswerRecord
+		w.Next.Code != way.CheckRecord && w.Next.Code != way.AnswerRecord && w.Next.Code != way.CountAnswers
 	return w
 }
 
@@ -264,6 +264,9 @@ func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 	step := p.offerRecord(p.stepFor(g))
 	if step.Code == way.CollectAnswers { // the conditions ignore a survey until it has ended
 		g.Message = "问卷调查到" + step.DueOn.Words() + "为止，尚未结束"
+	}
+	if step.Code == way.CountAnswers {
+		g.Message = "问卷调查已截止，还没有出结果"
 	}
 	// the next step of asking the county already gives this explanation
 	if g.Code == GapEligibility && (next == nil || next.Code != codeAskCounty) {

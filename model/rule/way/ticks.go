@@ -91,13 +91,26 @@ type Survey struct {
 
 	HasAnswers  bool // existing answers show that the notice was already posted
 	IsAnonymous bool // its papers have no door
+
+	CountEndsOn quantity.Date // the day on which its counting ends by itself; empty unless it is being counted
 }
 
-// Next returns the staff's next step for a published survey. The step's code is always CollectAnswers. At first the
+// CountAnswers is the code of the next step for a survey that has closed and is being counted.
+const CountAnswers = "count_answers"
+
+// Next returns the staff's next step for a published survey. Until the close its code is CollectAnswers. At first the
 // step asks staff to post the survey's notice. Once they have ticked that off on the checklist, or answers have
 // arrived, the step is marked as waiting for responses.
 func (v Survey) Next() *Step {
 	name := "“" + v.Title + "”"
+	if v.CountEndsOn != "" {
+		step := &Step{Code: CountAnswers, Title: "录完问卷，出结果", Detail: name + "已截止。纸质问卷录完后，请点“出结果”。",
+			Role: Community, DueOn: v.CountEndsOn, TargetID: v.ID, Button: "去录入", Link: "/surveys/" + v.ID}
+		if v.ByStreet {
+			step.Role = Street
+		}
+		return step
+	}
 	step := &Step{Code: CollectAnswers, Title: "录入问卷", Detail: name + "已发布。收回的问卷，请按门牌录入。",
 		Role: Community, Waiting: true, DueOn: v.ClosesOn, TargetID: v.ID, Button: "去录入", Link: "/surveys/" + v.ID}
 	if v.IsAnonymous {

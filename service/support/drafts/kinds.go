@@ -55,7 +55,7 @@ var (
 	}
 )
 
-var surveyDelivery = []string{"reached", "told", "told_at", "ticks"}
+var surveyDelivery = []string{"reached", "told", "told_at", "ticks", "has_papers"}
 
 // createdID returns the id of a newly created draft, such as a motion or notice. The argument outcome is the value that
 // the creating transaction returned.
