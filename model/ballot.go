@@ -25,7 +25,7 @@ type RollVoter struct {
 	ByOwner        bool
 	Version        int // the latest version of the ballot, 0 for none
 	CurrentVersion int // the version that counts, 0 for none
-	OpenConflict   int // version of a conflicting paper ballot that the owner has yet to confirm
+	OpenConflict   int // version of a paper ballot that differs from the phone ballot or from another sheet
 	Unconfirmed    int // version of a paper ballot that awaits a second person's check or a receipt log entry
 }
 
@@ -78,6 +78,7 @@ type Ballot struct {
 	EarlyReceiptID string
 	Unlogged       bool   // entered after the close with no proof of timely arrival, so it does not count yet
 	Outranks       bool   // an owner's paper that replaces a tenant's or relative's phone ballot
+	SheetNumber    int    // 0 on a voter's first sheet, and from 2 on the further ones; see vote.Entry.Sheet
 	GrantID        string // the grant (委托) under which an agent cast the ballot
 	FormID         string // the questionnaire answers given with the ballot; empty if it carries none
 	// RepresentationID is the representation (代表资格) under which somebody cast or signed the ballot for an owner.
@@ -100,6 +101,9 @@ func (b *Ballot) SignedBy() Relation {
 	return b.Relation
 }
 
+// Sheet returns the number by which people name a paper ballot's sheet, from 1.
+func (b *Ballot) Sheet() int { return max(1, b.SheetNumber) }
+
 // InvalidReason says why a ballot is invalid (无效票).
 type InvalidReason string
 
@@ -107,11 +111,11 @@ type InvalidReason string
 // (填写不清).
 const (
 	InvalidNone        InvalidReason = ""
-	InvalidSpoiled     InvalidReason = "spoiled"
+	InvalidSpoiled     InvalidReason = vote.Spoiled
 	InvalidUnsigned    InvalidReason = "unsigned"
 	InvalidNotOwner    InvalidReason = "not_owner"
 	InvalidNoAuthority InvalidReason = "no_authority"
-	InvalidLate        InvalidReason = "late"
+	InvalidLate        InvalidReason = vote.Late
 	InvalidForged      InvalidReason = "forged"
 	InvalidDisputed    InvalidReason = vote.Disputed // an unsettled dispute among co-owners; never entered by staff
 )

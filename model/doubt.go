@@ -104,6 +104,7 @@ type Act struct {
 	EnteredBy, CheckedBy string // the staff who entered and checked an act on paper
 	OwnerID              string // the candidate, for a candidacy
 	PaperID, SheetID     string // the records to which the paper's scans are attached
+	SheetNumber          int    `json:",omitempty"` // see Ballot.SheetNumber
 	// IsAccepted is true if the act is an answer that an unverified resident gave on their phone and that a clerk then
 	// accepted. Such an act has no signed paper.
 	IsAccepted  bool `json:",omitempty"`

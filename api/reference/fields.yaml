@@ -399,7 +399,8 @@ schemas:
     cast_by: 现有的票由谁投出，self 为本人，paper 为纸质票
     agent_phone_masked: 受托人的脱敏手机号
     answers: 本人随票填写的答案
-    conflict: 纸质票与手机票不一致，待确认
+    conflict: 纸质票与手机票不一致，或几张纸质票不一致，待确认
+    sheets: 彼此不一致的几张纸质票
     paper: 不一致的纸质票的内容
     dispute: 未了结的共有人异议
     doubt: 这张票被否认或已作废，仅业主可见
@@ -451,7 +452,10 @@ schemas:
     choice: agree 同意，oppose 不同意，abstain 弃权，invalid 无效（仅纸质票）
     motion_id: 议题编号
     invalid_reason: 纸质票无效的原因
+  Post-motions-id-ballots-voter_id-conflictRequest:
+    sheet: 几张纸质票不一致时，以第几张为准
   ResidentPaperBody:
+    sheet: 这是本户的第几张，从 1 起
     signed_on: 签字日期
   Home:
     label: 门牌

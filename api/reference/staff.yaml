@@ -244,7 +244,7 @@ staff_tasks:
       - {id: post-staff-motions-id-ballots-voter_id-confirm, summary: 复核一张纸质票}
       - {id: put-staff-motions-id-ballots-voter_id-reading, summary: 登记复核不一致}
       - {id: get-staff-motions-id-readings, summary: 列出复核不一致的纸质票}
-      - {id: post-staff-motions-id-ballots-voter_id-conflict, summary: 登记业主当面确认以纸质票还是手机票为准}
+      - {id: post-staff-motions-id-ballots-voter_id-conflict, summary: 登记不一致的几张票以哪张为准}
       - {id: get-staff-motions-id-disputes, summary: 列出共有人异议}
       - {id: post-staff-motions-id-disputes-dispute_id-settle, summary: 凭书面意见登记共有人的协商结果}
       - {id: get-staff-motions-id-scrutineers, summary: 列出监票人}

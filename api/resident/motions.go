@@ -94,9 +94,10 @@ type ballotBody struct {
 	Answers    opinion.Answers   `json:"answers,omitempty" doc:"the answers to the questionnaire, if the caller gave them and accepted is not true; omitted in lists of motions"`
 	// Conflict is true while the voter's paper ballot differs from the phone ballot and the difference is unresolved.
 	// Unless co-owners dispute the ballot, the phone ballot counts in the meantime, and an owner can resolve the
-	// conflict by choosing one of the two or by voting again.
+	// conflict by choosing one of the two or by voting again. It is also true while the voter's Sheets differ.
 	Conflict bool         `json:"conflict,omitempty"`
 	Paper    *paperBody   `json:"paper,omitempty" doc:"the content of the paper ballot that differs from the phone ballot; returned to owners, and omitted in lists of motions"`
+	Sheets   []paperBody  `json:"sheets,omitempty" doc:"the voter's sheets that differ from each other, instead of paper; returned to owners, and omitted in lists of motions"`
 	Disputed bool         `json:"disputed,omitempty" doc:"true if the co-owners dispute the ballot (共有人异议); the ballot does not count until they settle the dispute"`
 	Dispute  *openDispute `json:"dispute,omitempty" doc:"the open dispute between the co-owners about the ballot; returned to the co-owners"`
 	Sealed   bool         `json:"in_result,omitempty" doc:"true if the ballot was counted in the sealed result"`
@@ -111,7 +112,14 @@ type openDispute struct {
 	OpenedAt time.Time `json:"opened_at"`
 }
 
+func newPaperBody(b model.Ballot) paperBody {
+	return paperBody{Sheet: b.Sheet(), Choice: b.Choice, Items: b.Items, SignedOn: b.SignedOn,
+		Marked: votebody.MarkedOf(b.MotionID, b.Marks)}
+}
+
 type paperBody struct {
+	Sheet    int           `json:"sheet" doc:"which of the voter's sheets this is, from 1"`
+	Items    []string      `json:"items,omitempty"`
 	Choice   vote.Choice   `json:"choice" enum:"agree,oppose,abstain"`
 	SignedOn quantity.Date `json:"signed_on" format:"date"`
 	votebody.Marked
@@ -215,13 +223,14 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *api.IDPat
 	}
 	body := h.newMotionBody(api.Caller(ctx), m, mine[m.ID])
 	for i, v := range mine[m.ID] {
-		paper, err := h.Voting.Ballots.DifferingPaper(ctx, v)
+		papers, err := h.Voting.Ballots.DifferingPapers(ctx, v)
 		if err != nil {
 			return nil, err
 		}
-		if paper != nil {
-			body.MyBallots[i].Paper = &paperBody{Choice: paper.Choice, SignedOn: paper.SignedOn,
-				Marked: votebody.MarkedOf(m.ID, paper.Marks)}
+		if len(papers) == 1 {
+			body.MyBallots[i].Paper = new(newPaperBody(papers[0]))
+		} else {
+			body.MyBallots[i].Sheets = slicex.Map(papers, newPaperBody)
 		}
 		if body.MyBallots[i].CastBy == string(model.RelationAgent) {
 			_, phone, err := h.Identity.Resident(ctx, v.Standing.ResidentID)

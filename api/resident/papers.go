@@ -52,11 +52,11 @@ func (h *handlers) settleConflict(ctx context.Context, entitlement authority.Ent
 	VoterPath
 	Body struct {
 		Stands ballot.ConflictChoice `json:"stands" enum:"@channel"`
+		Sheet  int                   `json:"sheet,omitempty" minimum:"1" doc:"with stands=paper and differing sheets: the sheet that counts"`
 	}
 }) (*api.Body[standingBody], error) {
 	standing, err := h.Voting.Ballots.ResolveConflictOnPhone(ctx, api.Caller(ctx), entitlement, in.ID,
-		in.VoterID,
-		in.Body.Stands)
+		in.VoterID, ballot.Resolution{Stands: in.Body.Stands, Sheet: in.Body.Sheet})
 	return api.Answer(standingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 

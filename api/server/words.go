@@ -197,6 +197,9 @@ func votingWords() map[string]WordList {
 		"agree_base":     listOf([]word[vote.Base]{{vote.Participants, "参与者"}, {vote.Roll, "全体"}}),
 		"barred_because": listOf([]word[string]{{"staff", "街道、社区工作人员"}, {"property_company", "物业服务企业人员"}}),
 		"channel":        listOf([]word[string]{{"phone", "手机"}, {"paper", "纸质"}}),
+		"conflict_choice": listOf([]word[ballot.ConflictChoice]{
+			{ballot.PhoneStands, "以手机票为准"}, {ballot.PaperStands, "以纸质票为准"}, {ballot.NeitherStands, "分不出先后，按无效计"},
+		}),
 		"checklist_line": listOf([]word[way.LineCode]{
 			{way.PostNotice, "张贴公告"}, {way.PrintPapers, "打印表决票"}, {way.TellGroup, "发到群里"}, {way.ServeHomes, "上门送票"},
 			{way.EnterPapers, "录入表决票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
@@ -205,6 +208,7 @@ func votingWords() map[string]WordList {
 			{way.PapersUnentered, "登记了还没录入"}, {way.PapersUntyped, "已打印，一张也没有录入"}, {way.ReceiptMissing, "缺少收票登记"},
 			{way.PaperUnconfirmed, "等同事核对"}, {way.PaperNoLongerLate, "延长后须重新录入"}, {way.AnswersWaiting, "手机作答还没核对"},
 			{way.CorrectionWaiting, "名册更正等同事确认"}, {way.DenialOpen, "业主否认，尚未核实"}, {way.DoubtOpen, "存疑的票尚未核实"},
+			{way.SheetsDiffer, "同一户的几张票不一致"},
 			{way.CandidateInDoubt, "候选人资格尚未核实"},
 		}),
 		"consent_state":   sortWords(project.ConsentStateWords, project.ConsentStates...),
@@ -253,6 +257,7 @@ func votingWords() map[string]WordList {
 		"paper_state": listOf([]word[ballot.PaperState]{
 			{ballot.PaperCounted, "已计入"}, {ballot.PaperUnconfirmed, "待第二人核对"}, {ballot.PaperConflict, "待业主确认"},
 			{ballot.PaperInvalid, "无效"}, {ballot.PaperReplaced, "已更正"}, {ballot.PaperRetracted, "已收回"},
+			{ballot.PaperSetAside, "按本户另一张计"},
 		}),
 		"participation": sortWords(jobs.ParticipationWords),
 		"receipt_way":   sortWords(voting.WayWords),

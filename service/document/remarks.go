@@ -16,11 +16,21 @@ type annotatedHomes struct {
 	homes        []string
 }
 
+// DecidedSheets lists the homes that handed in differing sheets, by how that was decided.
+type DecidedSheets struct {
+	ByOwner     []string
+	ByStaff     []string // a second clerk found one sheet to be the later
+	Undecidable []string // no sheet was found to be the later, so the ballot is invalid
+}
+
 func (r *Result) toExplain() []annotatedHomes {
 	all := []annotatedHomes{
 		{"名册中信息不完整的房屋", "，均计入名册", r.Incomplete},
 		{"发布前经两人核实注销的房屋", "，不计入名册", r.Retired},
 		{"纸质与线上意见不一致、未经本人确认的", "，以线上意见计票", r.Conflicts},
+		{"几份纸质意见不一致、经业主本人确认的", "，以其确认的一份计票", r.Sheets.ByOwner},
+		{"几份纸质意见不一致、经另一名工作人员对照原件确认先后的", "，以在后的一份计票", r.Sheets.ByStaff},
+		{"几份纸质意见不一致、对照原件不能确认先后的", "，按填写不清的无效意见计", r.Sheets.Undecidable},
 		{"纸质意见截止时未经复核的", "，该份意见不计票", r.Unconfirmed},
 		{"纸质意见在截止后录入、没有截止前的收票登记的", "，该份意见不计票", r.Unlogged},
 		{"共有人提出异议、截止时未解决的", "，按无效计", r.Contested},

@@ -144,6 +144,7 @@ type Result struct {
 	Incomplete  []string // homes on the voter roll whose owner or area data are incomplete
 	Retired     []string // homes that were deregistered (注销) before the voter roll was frozen
 	Conflicts   []string // homes whose paper ballot differs from their phone ballot, without the voter's confirmation
+	Sheets      DecidedSheets
 	Unconfirmed []string // homes whose paper ballot still awaited its check (复核); not counted
 	// Unlogged lists the homes whose paper ballot does not count for lack of a valid entry in the log of received
 	// papers (收票登记). The ballot was entered after the deadline without an entry, or its entry was voided.

@@ -23,17 +23,17 @@ import (
 var actQueries = map[string]string{
 	"ballots": `SELECT 'ballot' AS kind, b.id, m.estate_id, p.property_id, p.label, m.title, b.motion_id, b.voter_id,
 b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, b.staff_id AS entered_by,
-(SELECT MAX(c.staff_id) ` + onBallot + ` AND c.word = '') AS checked_by, b.id AS paper_id, b.sheet_id,
+(SELECT MAX(c.staff_id) ` + onBallot + ` AND c.word = '') AS checked_by, b.id AS paper_id, b.sheet_id, b.sheet_number,
 b.proof = 'accepted' AS is_accepted, b.representation_id <> '' AS is_of_representative,
 b.relation IN ('owner', 'agent') AS needs_owner, m.published_at, p.owner_ids AS roll_owners, m.decision_ends,
-b.version IN (v.current_version, v.unconfirmed, v.open_conflict) AND (b.choice <> 'invalid' OR b.staff_id = '')
-  AS counts
+(b.version IN (v.current_version, v.unconfirmed, v.open_conflict) OR ` + isCancelledOut + `)
+  AND (b.choice <> 'invalid' OR b.staff_id = '') AS counts
 FROM roll_properties p CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id
 CROSS JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
 CROSS JOIN motions m ON m.id = b.motion_id LEFT JOIN grants g ON g.id = b.grant_id
 WHERE p.property_id IN @homes AND @motion IN ('', p.motion_id) AND m.stage <> 'cancelled'
 AND (b.confirms = 0 OR b.word = 'settle')
-AND ` + isNotRetracted,
+AND ` + isNotRetracted + " AND NOT " + isOthersSheet,
 
 	// The + keeps SQLite from looking up every one of @homes again for each of them.
 	"lift_signatures": `SELECT CASE g.kind WHEN 'agreement' THEN 'signature' ELSE 'consent' END AS kind, g.id,
@@ -68,6 +68,18 @@ WHERE g.property_id IN @homes AND t.revoked_at IS NULL AND t.declined = 0`,
 
 const (
 	onBallot = "FROM ballots c WHERE c.motion_id = b.motion_id AND c.voter_id = b.voter_id AND c.confirms = b.version"
+	// isOthersSheet is the condition that the paper b is an invalid sheet, or a tenant's or relative's, beside an owner's
+	// sheet that counts. The owner is not asked about it, because denying it would put her own sheet in doubt too.
+	isOthersSheet = `(b.staff_id <> '' AND (b.choice = 'invalid' OR b.relation IN ('tenant', 'family'))
+AND EXISTS (SELECT 1 FROM roll_voters sv CROSS JOIN ballots s ON s.motion_id = sv.motion_id AND s.voter_id = sv.id
+AND s.version = sv.current_version WHERE sv.motion_id = b.motion_id AND sv.id = b.voter_id AND s.staff_id <> ''
+AND s.word = '' AND s.relation = 'owner' AND s.sheet_number <> b.sheet_number AND s.choice <> 'invalid'))`
+	// isCancelledOut is the condition that b is the latest version of a sheet, and that the voter's ballot is invalid
+	// because the sheets differ. Without one of them, another may count.
+	isCancelledOut = `(v.invalid_reason = 'spoiled' AND b.staff_id <> '' AND EXISTS (SELECT 1 FROM ballots n
+WHERE n.motion_id = v.motion_id AND n.voter_id = v.id AND n.version = v.current_version AND n.word = 'neither')
+AND b.version = (SELECT MAX(n.version) FROM ballots n WHERE n.motion_id = v.motion_id AND n.voter_id = v.id
+AND n.staff_id <> '' AND n.word = '' AND n.confirms = 0 AND n.sheet_number = b.sheet_number))`
 	ofPledge = `g.estate_id, g.property_id, g.label, g.id AS pledge_id,
 CASE g.purpose_type WHEN 'lift' THEN g.purpose_id ELSE '' END AS plan_id,
 CASE g.purpose_type WHEN 'lift' THEN '加装电梯' ELSE '小区改造' END AS title`

@@ -47,7 +47,7 @@ var enteredTables = []enteredRows{{
 	where: "p.property_id = t.property_id AND " + isPaper,
 	id:    "b.id",
 	isCurrent: `b.id = (SELECT b.id FROM ballots b WHERE b.motion_id = p.motion_id AND b.voter_id = p.voter_id AND ` +
-		isPaper + " AND " + isNotRetracted + ` ORDER BY b.cast_at DESC, b.id DESC LIMIT 1)
+		isPaper + " AND " + isNotRetracted + " AND NOT " + isOthersSheet + ` ORDER BY b.cast_at DESC, b.id DESC LIMIT 1)
 AND EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage <> 'cancelled') AND NOT ` + isOwnAnswer,
 	runs: "EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage = 'published')",
 }, {

@@ -49,7 +49,8 @@ func papersOf(m Motion, roll []RollLine, lines []BallotLine, log []ReceiptLine) 
 		own := ballots[voter.Ref]
 		_, current := replayVersions(lines, own)
 		stands := current != nil && current.isPaper()
-		if stands {
+		isUndecidable := current != nil && current.Word == vote.Neither
+		if stands || isUndecidable {
 			p.Counted++
 		}
 		if stands && current.isEnteredLate(m) {
@@ -100,7 +101,7 @@ func (c *check) checkLatePapers() {
 		return
 	}
 	m, voters := c.sealed.Motion, byVoter(c.ballots)
-	resting := map[string]map[string]bool{} // the voters that rely on each log entry
+	resting := map[string]map[voterSheet]bool{} // the sheets that rely on each log entry
 	rolled := slicex.ToMap(c.roll, func(voter RollLine) (string, bool) { return voter.Ref, true })
 	for i := range c.ballots {
 		l, where := &c.ballots[i], lineName(ballotsFile, c.ballotAt[i])
@@ -121,13 +122,14 @@ func (c *check) checkLatePapers() {
 		}
 		rests.Struck = false
 		if resting[l.Receipt] == nil {
-			resting[l.Receipt] = map[string]bool{}
+			resting[l.Receipt] = map[voterSheet]bool{}
 		}
-		delete(resting[l.Receipt], l.Ref)
+		sheet := voterSheet{l.Ref, l.Sheet}
+		delete(resting[l.Receipt], sheet)
 		if !rests.ProvesTimely(m.ClosesAt, len(resting[l.Receipt])) {
 			c.found.addFinding("receipt_line_short", where, "%s所依据的收票登记不能证明这张票在截止前收到，或者份数已经用完", voterOf(l))
 		}
-		resting[l.Receipt][l.Ref] = true
+		resting[l.Receipt][sheet] = true
 	}
 }
 

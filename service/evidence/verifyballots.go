@@ -66,6 +66,10 @@ func isPlausible(v Version) bool {
 	if v.Outranks && !v.MayOutrank() {
 		return false
 	}
+	mayHaveSheet := v.Sheet > 1 && v.isPaper()
+	if v.Sheet != 0 && !mayHaveSheet {
+		return false
+	}
 	if v.Word != vote.Ballot {
 		return known && isPlausibleDecision(v)
 	}
@@ -88,8 +92,10 @@ func isPlausibleDecision(v Version) bool {
 			v.InvalidReason == model.InvalidDisputed
 	case vote.Withdraw, vote.Keep:
 		return earlier
-	case vote.Retract, vote.Strike:
+	case vote.Retract, vote.Strike, vote.Choose:
 		return earlier && v.Channel != vote.Online
+	case vote.Neither:
+		return earlier && v.Channel != vote.Online && v.Choice == vote.Invalid && v.InvalidReason == model.InvalidSpoiled
 	case vote.Settle:
 		return earlier && v.Channel == vote.Paper && v.Choice != vote.Invalid && v.InvalidReason == model.InvalidNone
 	case vote.Ballot:

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"crypto/rand"
 	"encoding/hex"
+	"slices"
+	"strings"
 	"time"
 
 	"gongdi/model"
@@ -43,6 +45,10 @@ type Version struct {
 	// Outranks marks an owner's paper that replaces a tenant's or relative's phone ballot. A result with such a version
 	// requires ownerFirstFeature.
 	Outranks bool `json:"outranks,omitempty"`
+
+	// Sheet numbers a voter's further sheets from 2, on each of their versions. A result with such a version requires
+	// severalSheetsFeature.
+	Sheet int `json:"sheet,omitempty"`
 
 	// Marks are the ticked options, or the answers to an assembly's questions.
 	Marks []vote.Mark `json:"marks,omitempty"`
@@ -130,6 +136,9 @@ func (v Version) Digest() string {
 	if v.Outranks {
 		r.addBool("outranks", true)
 	}
+	if v.Sheet != 0 {
+		r.addNumber("sheet", int64(v.Sheet))
+	}
 	return r.sumDigest()
 }
 
@@ -152,6 +161,10 @@ func (v Version) Entry() vote.Entry {
 		Unlogged:         v.Unlogged,
 		NonOwner:         v.Relation.IsNonOwner(),
 		Outranks:         v.Outranks,
+		Sheet:            v.Sheet,
+		Items:            strings.Join(slices.Sorted(slices.Values(v.Items)), "\n"),
+		SignedOn:         string(v.SignedOn),
+		Accepted:         v.Proof == model.ProofAccepted,
 		Confirms:         v.Confirms,
 		ConfirmedByOwner: v.Confirms > 0 && v.Relation == model.RelationOwner,
 	}

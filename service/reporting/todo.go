@@ -247,7 +247,7 @@ var workKinds = []workKind{
 var (
 	doorWork     = Job{Code: "doors", Label: "待入户", List: api + "/motions?status=open"}
 	paperWork    = Job{Code: "papers", Label: "纸质票待复核", List: api + "/motions"}
-	conflictWork = Job{Code: "conflicts", Label: "纸质与手机不一致待确认", List: api + "/motions"}
+	conflictWork = Job{Code: "conflicts", Label: "同一户的票不一致待确认", List: api + "/motions"}
 	contentWork  = Job{Code: "content_checks", Label: "住户内容待审核", List: api + "/content-checks"}
 )
 

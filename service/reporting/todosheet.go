@@ -105,7 +105,7 @@ func (s *Service) addDoorTasks(ctx context.Context, caller model.Caller, at *Est
 		for _, kind := range []doorKind{
 			{doors.NotYet, "待入户：" + m.Title, doors.ToVisit, m.ClosesAt.After(now)},
 			{doors.Waiting, m.Reword("纸质票待复核：") + m.Title, paperToCheck, caller.Role.May(model.CheckPaper)},
-			{doors.Disputed, "纸质与手机不一致：" + m.Title, conflictToSettle, caller.Role.May(model.CheckPaper)},
+			{doors.Disputed, "同一户的票不一致：" + m.Title, conflictToSettle, caller.Role.May(model.CheckPaper)},
 		} {
 			if !kind.asked {
 				continue

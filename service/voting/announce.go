@@ -315,7 +315,7 @@ const (
 WHERE p.motion_id = ? AND `
 	byPosition      = " ORDER BY p.position"
 	incompleteOf    = labelsOf + "p.incomplete <> ''" + byPosition
-	homesInConflict = labelsOf + "v.open_conflict > 0" + byPosition
+	homesInConflict = labelsOf + "v.open_conflict > 0 AND NOT " + motion.SheetsDiffer + byPosition
 	waitingOf       = labelsOf + "v.unconfirmed > 0 AND NOT " + motion.LacksReceipt + byPosition
 	unloggedOf      = labelsOf + motion.LacksReceipt + byPosition
 	homesInDispute  = labelsOf + "v.invalid_reason = 'disputed'" + byPosition
@@ -332,6 +332,9 @@ func (s *Service) addHomes(db *gorm.DB, m *model.Motion, r *document.Result) err
 		if err := db.Raw(query, m.ID).Scan(into).Error; err != nil {
 			return fmt.Errorf("list the homes to explain of motion %s: %w", m.ID, err)
 		}
+	}
+	if err := addDecidedSheets(db, m, r); err != nil {
+		return err
 	}
 	basis, err := roll.FindBasis(db, m.VoteID())
 	if basis != nil {

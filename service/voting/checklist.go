@@ -54,7 +54,7 @@ func (s *Service) confirmNoneCame(ctx context.Context, tx *gorm.DB, caller model
 	return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "tick", string(way.EnterPapers))
 }
 
-const papersEntered = "SELECT " + motion.VotersEntered + " FROM motions m WHERE m.id = ?"
+const papersEntered = "SELECT " + motion.SheetsEntered + " FROM motions m WHERE m.id = ?"
 
 // ReadChecklistFacts returns the data for the staff's checklist of a published vote. It leaves out the photos, and the
 // warnings that are shown before the result is made final (封存).

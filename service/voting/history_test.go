@@ -201,7 +201,7 @@ func (h *history) finishPapers(i int) {
 		case slices.ContainsFunc(h.seats[i].acts, isChosen):
 			h.enterAsLate(i, at)
 		default:
-			_, err := h.Ballots.RetractPaper(h.Ctx, Street, h.Motion.ID, h.Voters[at], "不能计入")
+			_, err := h.Ballots.RetractPaper(h.Ctx, Street, h.Motion.ID, h.Voters[at], 0, "不能计入")
 			h.Must(err)
 			h.retracted(i, *paper)
 		}
@@ -613,7 +613,7 @@ func (h *history) ownersWord() {
 	}
 	which, now := rapid.SampledFrom([]ballot.ConflictChoice{ballot.PaperStands, ballot.PhoneStands}).Draw(h.t, "which"),
 		comesTo(h.seats[i].acts, h.double)
-	_, err := h.Ballots.ResolveConflictInPerson(h.Ctx, Clerk, h.Motion.ID, h.Voters[at], which, []string{"甲某", "乙某"})
+	_, err := h.Ballots.ResolveConflictInPerson(h.Ctx, Clerk, h.Motion.ID, h.Voters[at], ballot.Resolution{Stands: which}, []string{"甲某", "乙某"})
 	switch {
 	case now.contested:
 		h.Refuses(err, ballot.ErrBallotDisputed, "")
@@ -663,7 +663,7 @@ func (h *history) retract() {
 		return
 	}
 	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
-	_, err := h.Ballots.RetractPaper(h.Ctx, who, h.Motion.ID, h.Voters[at], "录错了户")
+	_, err := h.Ballots.RetractPaper(h.Ctx, who, h.Motion.ID, h.Voters[at], 0, "录错了户")
 	switch {
 	case now.refusal() != nil:
 		h.Refuses(err, now.refusal(), "")

@@ -55,18 +55,22 @@ const (
 	//   - While co-owners dispute the ballot, only their settlement can be checked.
 	//   - A paper entered as late gets no line in the receipt log. If a poll has been extended since, it is on time, but
 	//     its choice was not stored.
+	//
+	// It also selects the homes whose sheets differ, once none of their sheets lacks a check or a line.
 	pendingPapers = `SELECT v.motion_id, v.id AS voter_id, p.label, e.staff_id, CASE
 WHEN v.invalid_reason = 'disputed' AND e.word <> 'settle' THEN ''
 WHEN m.kind = 'willingness' AND e.invalid_reason = 'late' AND e.cast_at < m.closes_at AND v.choice IN ('', 'invalid')
   THEN '` + string(way.PaperNoLongerLate) + `'
 WHEN ` + motion.AwaitsReceipt + ` THEN '` + string(way.ReceiptMissing) + `'
 WHEN v.unconfirmed > 0 AND NOT ` + motion.LacksReceipt + ` THEN '` + string(way.PaperUnconfirmed) + `'
+WHEN ` + motion.SheetsDiffer + ` THEN '` + string(way.SheetsDiffer) + `'
 ELSE '' END AS code
 FROM roll_voters v CROSS JOIN motions m ON m.id = v.motion_id
 CROSS JOIN ballots e ON e.motion_id = v.motion_id AND e.voter_id = v.id
-  AND e.version = CASE WHEN v.unconfirmed > 0 THEN v.unconfirmed ELSE v.current_version END
+  AND e.version = CASE WHEN ` + motion.CameLate + " AND " + motion.SheetsDiffer + ` THEN v.open_conflict
+  ELSE COALESCE(NULLIF(v.unconfirmed, 0), NULLIF(v.open_conflict, 0), v.current_version) END
 CROSS JOIN roll_properties p ON p.motion_id = v.motion_id AND p.voter_id = v.id
-WHERE v.motion_id IN ? AND (v.unconfirmed > 0 OR v.invalid_reason = 'late') ORDER BY p.position`
+WHERE v.motion_id IN ? AND (v.unconfirmed > 0 OR v.open_conflict > 0 OR v.invalid_reason = 'late') ORDER BY p.position`
 
 	proposedCorrections = `SELECT motion_id, proposed_by, changes FROM roll_corrections
 WHERE motion_id IN ? AND status = 'proposed' ORDER BY proposed_at, id`
@@ -143,6 +147,7 @@ func (w unfinishedWork) listMatters(m *model.Motion, now time.Time) way.Matters 
 		{w.gatherPapers(way.ReceiptMissing), "%d 张纸质票在截止后录入，还没有对应的收票登记"},
 		{w.gatherPapers(way.PaperUnconfirmed), "%d 张纸质票等同事核对"},
 		{w.gatherPapers(way.PaperNoLongerLate), "%d 张纸质票曾按逾期录入，延长后不再逾期，须重新录入"},
+		{w.gatherPapers(way.SheetsDiffer), "%d 户交来的几张纸质票不一致，还没确认以哪张为准"},
 		{way.Matter{Code: way.AnswersWaiting, Count: w.Answers}, "%d 份手机作答还没核对"},
 		{w.gatherCorrections(), "%d 项名册更正等同事确认"},
 	} {

@@ -106,7 +106,7 @@ func (s *Service) checkProxies(ctx context.Context, m *model.Motion) (warnings [
 const (
 	loggedAndCounted = `SELECT COUNT(*) AS counted, (SELECT COALESCE(SUM(sheets), 0) FROM paper_receipts
 WHERE motion_id = @motion AND struck_at IS NULL) AS logged,
-(SELECT ` + motion.VotersEntered + ` FROM motions m WHERE m.id = @motion) AS entered
+(SELECT ` + motion.SheetsEntered + ` FROM motions m WHERE m.id = @motion) AS entered
 FROM roll_voters v JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
 WHERE v.motion_id = @motion AND b.signed_on <> '' AND b.word = ''`
 	typedLateOf = labelsOf + `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id

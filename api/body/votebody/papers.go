@@ -17,6 +17,7 @@ import (
 // awaits a second person's check (复核) or its line in the receipt log.
 type WaitingPaper struct {
 	VoterID       string              `json:"voter_id"`
+	Sheet         int                 `json:"sheet,omitempty" doc:"which of the voter's sheets waits, from 1; omitted if the voter has only one"`
 	Building      string              `json:"building"`
 	Unit          string              `json:"unit"`
 	Properties    []Home              `json:"properties"`
@@ -68,7 +69,7 @@ func HomesOf(homes []model.RollProperty) []Home {
 
 // WaitingPaperOf converts an entered paper ballot that does not count yet to its response body.
 func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
-	return WaitingPaper{
+	body := WaitingPaper{
 		VoterID: p.VoterID, Building: p.Building, Unit: p.Unit, Channel: p.Channel,
 		Choice: p.Choice, Items: p.Items, InvalidReason: p.InvalidReason,
 		SignedOn: p.SignedOn, Relation: p.SignedBy(), ReceivedAt: p.ReceivedAt,
@@ -78,10 +79,13 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
 		Properties: HomesOf(p.Properties),
 	}
+	if p.Sheets > 1 {
+		body.Sheet = p.Sheet()
+	}
+	return body
 }
 
-// Confirmations lists the voters whose paper ballots are confirmed, or linked to an entry of the receipt log (收票登记), in
-// one batch.
+// Confirmations lists the voters whose paper ballots are confirmed in one batch.
 type Confirmations struct {
 	VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
 }

@@ -1,6 +1,7 @@
 package voting
 
 import (
+	"cmp"
 	"context"
 	"time"
 
@@ -8,8 +9,10 @@ import (
 	"gongdi/api/body/surveybody"
 	"gongdi/api/body/votebody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/vote"
 	"gongdi/service/doubts"
 	"gongdi/service/voting/ballot"
@@ -51,7 +54,8 @@ type voterBody struct {
 	Heads        int64            `json:"heads"`
 	Incomplete   bool             `json:"incomplete"`
 	Match        *doors.DoorMatch `json:"match,omitempty" doc:"the voter's home that matches the search; returned when q is given"`
-	OwnConflict  bool             `json:"own_conflict,omitempty" doc:"with status=conflict: true if the caller entered the conflicting paper ballot"`
+	OwnConflict  bool             `json:"own_conflict,omitempty" doc:"with status=conflict: true if the caller entered the conflicting paper ballot, or the last of the differing sheets"`
+	SheetsDiffer bool             `json:"sheets_differ,omitempty" doc:"with status=conflict: true if the conflict is between the voter's sheets, and not with a phone ballot"`
 }
 
 func (h *handlers) listVoters(ctx context.Context, m *model.Motion, in *struct {
@@ -73,7 +77,7 @@ func newVoterBody(d doors.Door) voterBody {
 	return voterBody{
 		VoterState: newVoterState(&d.RollVoter), OwnersMasked: d.OwnersMasked, Building: d.Building, Unit: d.Unit,
 		Area: d.Area, Heads: 1, Incomplete: d.Incomplete, Match: d.Match, OwnConflict: d.IsOwnConflict,
-		Properties: votebody.HomesOf(d.Properties),
+		Properties: votebody.HomesOf(d.Properties), SheetsDiffer: d.SheetsDiffer,
 	}
 }
 
@@ -84,8 +88,10 @@ type PaperHandIn struct {
 	ReceivedAt       *time.Time    `json:"received_at,omitempty"`
 	ReceiptID        string        `json:"receipt_id,omitempty" maxLength:"64" doc:"the id of the receipt log (收票登记) entry with which the paper came in; without one, a paper entered after voting closes does not count"`
 	Scans            []string      `json:"scan_file_ids,omitempty" maxItems:"20"`
-	Proxy            *proxyBody    `json:"proxy,omitempty"`
-	Reason           string        `json:"reason,omitempty" maxLength:"500" doc:"the reason for changing a paper ballot that was entered earlier"`
+	Proxy            *proxyBody    `json:"proxy,omitempty" doc:"required with channel proxy; a correction without it keeps the agent"`
+	Another          bool          `json:"another,omitempty" doc:"true for a further sheet of the voter, which is ranked with the others and replaces none; not with reason"`
+	Sheet            int           `json:"sheet,omitempty" minimum:"1" doc:"the voter's sheet that this entry corrects, from 1; defaults to the last"`
+	Reason           string        `json:"reason,omitempty" maxLength:"500" doc:"the reason for correcting a sheet that was entered earlier"`
 	RepresentationID string        `json:"representation_id,omitempty" maxLength:"64" doc:"the id of the representation (代表资格) of the person who signed in the owner's place"`
 }
 
@@ -159,7 +165,7 @@ func (h *handlers) describeEntry(ctx context.Context, p ballot.Paper, s vote.Sta
 	if err != nil || s != vote.Unconfirmed {
 		return body, err
 	}
-	entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), p.MotionID, p.VoterID)
+	entered, _, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), p.MotionID, p.VoterID)
 	if err != nil {
 		return body, err
 	}
@@ -167,8 +173,16 @@ func (h *handlers) describeEntry(ctx context.Context, p ballot.Paper, s vote.Sta
 	return body, nil
 }
 
+// enteredPaper is a voter's latest paper ballot.
 type enteredPaper struct {
-	VoterID       string              `json:"voter_id"`
+	VoterID string `json:"voter_id"`
+	EnteredSheet
+	Sheets []EnteredSheet `json:"sheets" doc:"all of the voter's sheets that were not retracted"`
+}
+
+// EnteredSheet is what was entered from one of a voter's sheets.
+type EnteredSheet struct {
+	Sheet         int                 `json:"sheet" doc:"which of the voter's sheets this is, from 1"`
 	State         ballot.PaperState   `json:"state" enum:"@paper_state"`
 	Channel       vote.Channel        `json:"channel" enum:"paper,proxy"`
 	SignedOn      quantity.Date       `json:"signed_on" format:"date"`
@@ -176,28 +190,52 @@ type enteredPaper struct {
 	EnteredAt     time.Time           `json:"entered_at"`
 	Relation      model.Relation      `json:"relation" enum:"owner,tenant,family,agent" doc:"the signer's relation to the home"`
 	Staff         api.StaffName       `json:"staff" doc:"the staff member who entered the paper ballot"`
-	Own           bool                `json:"own" doc:"true if the caller entered the paper ballot; choice, items, invalid_reason, options and marks are returned only then"`
+	Own           bool                `json:"own" doc:"true if the caller entered the paper ballot; choice, items, invalid_reason, options, marks and answers are returned only then"`
 	Choice        vote.Choice         `json:"choice,omitempty" enum:"@choice"`
 	Items         []string            `json:"items,omitempty"`
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`
 	Scans         []string            `json:"scan_file_ids" doc:"the file ids of the paper's scans; returned to the person who entered the paper. Staff who check papers get them while the paper is pending or in conflict, if they acted on it, and after the seal"`
+
+	Answers          opinion.Answers `json:"answers,omitempty" doc:"the answers to the questionnaire"`
+	AgentMasked      string          `json:"agent_masked,omitempty" doc:"the masked name of the agent who signed"`
+	ProxyUntil       quantity.Date   `json:"proxy_until,omitempty" format:"date" doc:"the last day of the agent's power of attorney"`
+	RepresentationID string          `json:"representation_id,omitempty" doc:"the representation (代表资格) under which the sheet was signed"`
+	ReceiptID        string          `json:"receipt_id,omitempty" doc:"the id of the sheet's entry in the receipt log (收票登记)"`
 	ballot.PaperWaits
 	ballot.AcceptedMark
 	votebody.Marked
 }
 
+func newEnteredSheet(caller model.Caller, p *ballot.EnteredPaper) EnteredSheet {
+	sheet := EnteredSheet{
+		Sheet: p.Sheet(), State: p.State, Channel: p.Channel, SignedOn: p.SignedOn,
+		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(), PaperWaits: p.Waits,
+		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
+		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: votebody.MarkedOf(p.MotionID, p.Marks),
+		AcceptedMark: ballot.MarkAccepted(&p.Ballot, caller), Answers: p.Answers, RepresentationID: p.RepresentationID,
+	}
+	if p.Agent != nil {
+		sheet.AgentMasked = p.Agent.Agent
+		sheet.ProxyUntil = p.Agent.Until
+	}
+	if !sheet.Accepted {
+		sheet.ReceiptID = cmp.Or(p.ReceiptID, p.EarlyReceiptID)
+	}
+	return sheet
+}
+
+func newEnteredSheets(caller model.Caller, papers []*ballot.EnteredPaper) []EnteredSheet {
+	return slicex.Map(papers, func(p *ballot.EnteredPaper) EnteredSheet { return newEnteredSheet(caller, p) })
+}
+
 func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[enteredPaper], error) {
-	p, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), in.ID, in.VoterID)
+	caller := api.Caller(ctx)
+	latest, sheets, err := h.Voting.Ballots.PaperOf(ctx, caller, in.ID, in.VoterID)
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(enteredPaper{
-		VoterID: in.VoterID, State: p.State, Channel: p.Channel, SignedOn: p.SignedOn,
-		ReceivedAt: p.ReceivedAt, Relation: p.SignedBy(), PaperWaits: p.Waits,
-		EnteredAt: p.CastAt, Staff: api.StaffName{ID: p.StaffID}, Own: p.Own, Choice: p.Choice, Items: p.Items,
-		InvalidReason: p.InvalidReason, Scans: p.Scans, Marked: votebody.MarkedOf(in.ID, p.Marks),
-		AcceptedMark: ballot.MarkAccepted(&p.Ballot, api.Caller(ctx)),
-	}), nil
+	return api.Answer(enteredPaper{VoterID: in.VoterID, EnteredSheet: newEnteredSheet(caller, latest),
+		Sheets: newEnteredSheets(caller, sheets)}), nil
 }
 
 func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[StandingBody], error) {
@@ -214,6 +252,7 @@ func (b *paperBody) toPaper(motionID, voterID string) (ballot.Paper, error) {
 		MotionID: motionID, VoterID: voterID, Channel: b.Channel, Choice: b.Choice, Options: b.Options, Marks: marks,
 		Items: b.Items, InvalidReason: b.InvalidReason, SignedOn: b.SignedOn,
 		ReceivedAt: b.ReceivedAt, ReceiptID: b.ReceiptID, Relation: b.Relation, Reason: b.Reason,
+		Another: b.Another, Corrects: b.Sheet,
 		Scans: b.Scans, RepresentationID: b.RepresentationID, Form: b.ToForm(), Proxy: (*ballot.Proxy)(b.Proxy),
 	}
 	if voiding != model.InvalidNone {

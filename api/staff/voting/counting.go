@@ -30,7 +30,9 @@ func (h *handlers) listEntries(ctx context.Context, in *api.IDPath) (*api.Body[a
 func (h *handlers) attachPapers(ctx context.Context, in *struct {
 	api.IDPath
 	ReceiptID string `path:"receipt_id"`
-	Body      votebody.Confirmations
+	Body      struct {
+		VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" doc:"names a voter once for each sheet to link"`
+	}
 }) (*api.Body[api.List[votebody.Checked]], error) {
 	results, err := h.Voting.Ballots.AttachPapers(ctx, api.Caller(ctx), in.ID, in.ReceiptID, in.Body.VoterIDs)
 	return api.Answer(votebody.CheckedOf(results)), err

@@ -18,7 +18,7 @@ import (
 func (h *handlers) registerPapers(a *api.API) {
 	const tag = "入户与纸质票"
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/conflict", tag,
-		"record an owner's decision, before two witnesses, between a paper and a differing ballot on the phone",
+		"record which of a voter's differing ballots counts: the owner's decision, or a second clerk's finding",
 		model.CheckPaper)),
 		h.settleConflict)
 	api.Handle(a, h.onVoter(staff.PostRoute("/motions/{id}/ballots/{voter_id}/retraction", tag,
@@ -47,12 +47,13 @@ func (h *handlers) registerPapers(a *api.API) {
 func (h *handlers) settleConflict(ctx context.Context, in *struct {
 	VoterPath
 	Body struct {
-		Stands    ballot.ConflictChoice `json:"stands" enum:"@channel"`
-		Witnesses []string              `json:"witnesses" minItems:"2" maxItems:"4" doc:"the names of the witnesses who were present"`
+		Stands    ballot.ConflictChoice `json:"stands" enum:"@conflict_choice" doc:"neither is only for differing sheets, without witnesses, and makes the ballot invalid"`
+		Sheet     int                   `json:"sheet,omitempty" minimum:"1" doc:"with stands=paper and differing sheets: the sheet that counts"`
+		Witnesses []string              `json:"witnesses,omitempty" minItems:"2" maxItems:"4" doc:"the names of those who witnessed the owner's decision. Without them, the caller confirms from the differing sheets which is the later"`
 	}
 }) (*api.Body[StandingBody], error) {
 	standing, err := h.Voting.Ballots.ResolveConflictInPerson(ctx, api.Caller(ctx), in.ID, in.VoterID,
-		in.Body.Stands, in.Body.Witnesses)
+		ballot.Resolution{Stands: in.Body.Stands, Sheet: in.Body.Sheet}, in.Body.Witnesses)
 	return api.Answer(StandingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 
@@ -60,9 +61,10 @@ func (h *handlers) retractPaper(ctx context.Context, in *struct {
 	VoterPath
 	Body struct {
 		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+		Sheet  int    `json:"sheet,omitempty" minimum:"1" doc:"the voter's sheet to retract, from 1; defaults to the last"`
 	}
 }) (*api.Body[VoterState], error) {
-	row, err := h.Voting.Ballots.RetractPaper(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Body.Reason)
+	row, err := h.Voting.Ballots.RetractPaper(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Body.Sheet, in.Body.Reason)
 	return api.Convert(row, err, newVoterState)
 }
 

@@ -113,6 +113,7 @@ type printedLineBody struct {
 	IsPoll      bool                      `json:"poll,omitempty" doc:"true in a willingness poll (意愿征询), whose paper a tenant or relative may sign"`
 	ByNonOwner  bool                      `json:"by_non_owner,omitempty" doc:"true if the answer that counts is a tenant's or relative's, which an owner's paper replaces"`
 	Signer      model.Relation            `json:"signer,omitempty" enum:"@relation" doc:"the relation to the home of whoever signed the voter's latest paper ballot"`
+	Sheets      []EnteredSheet            `json:"sheets,omitempty" doc:"the voter's sheets that were entered and not retracted"`
 
 	Representatives  []ballot.PaperRepresentative `json:"representatives,omitempty" doc:"those who may sign in the owner's place; not returned to grid workers"`
 	RepresentationID string                       `json:"representation_id,omitempty" doc:"the representation (代表资格) under which the voter's latest paper ballot was signed"`
@@ -144,9 +145,10 @@ func (h *handlers) newPrintedLine(ctx context.Context, l doors.SheetLine) (line 
 		IsPoll: !l.Motion.IsOwnersVote(), ByNonOwner: l.Voter.CurrentVersion > 0 && !l.Voter.ByOwner,
 	}
 	line.Items = slicex.Map(l.Motion.Items, func(i model.Item) itemBody { return itemBody(i) })
-	switch entered, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
+	switch entered, sheets, err := h.Voting.Ballots.PaperOf(ctx, api.Caller(ctx), l.Motion.ID, l.Voter.ID); {
 	case err == nil:
 		line.PaperState, line.PaperWaits = entered.State, entered.Waits
+		line.Sheets = newEnteredSheets(api.Caller(ctx), sheets)
 		line.Signer = entered.SignedBy()
 		line.RepresentationID = entered.RepresentationID
 		line.AcceptedMark = ballot.MarkAccepted(&entered.Ballot, api.Caller(ctx))

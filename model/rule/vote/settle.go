@@ -43,6 +43,8 @@ const (
 	Keep     EntryKind = "keep"    // the owner keeps the phone ballot over a conflicting paper
 	Retract  EntryKind = "retract" // the office retracts a paper entered for the wrong voter (录错撤回)
 	Strike   EntryKind = "strike"  // the office invalidates a paper's entry in the receipt log (登记作废)
+	Choose   EntryKind = "choose"  // the owner, or a second clerk, says which of the differing sheets counts
+	Neither  EntryKind = "neither" // a second clerk finds that none of the differing sheets is the later one
 )
 
 // Disputed is the reason why a ballot counts as invalid while the home's co-owners dispute it (共有人异议).
@@ -69,6 +71,13 @@ type Entry struct {
 	// Papers stored without the mark still conflict, so that their histories replay as they were recorded.
 	Outranks bool
 
+	// Sheet is 0 on the versions of a voter's first sheet, and numbers the further sheets from 2. Without further sheets
+	// each paper replaces the one before it; with them, see rankSheets. Only that ranking reads the next three fields.
+	Sheet    int
+	Items    string // a comparison key of the ticked renewal items (改造内容)
+	SignedOn string
+	Accepted bool // an unverified resident's phone answer that a clerk accepted (核对计入)
+
 	// Confirms, if positive, is the number of the earlier ballot version that this entry refers to. Which version that is
 	// depends on the entry's Kind:
 	//   - Ballot: the paper ballot that the owner confirms (ConfirmedByOwner) or that a second person has checked. The
@@ -77,6 +86,8 @@ type Entry struct {
 	//   - Withdraw and Settle: the co-owners' dispute.
 	//   - Retract: the paper ballot being retracted.
 	//   - Strike: the paper ballot that loses its entry in the receipt log (收票登记).
+	//   - Choose: the sheet that counts.
+	//   - Neither: the last of the differing sheets. The entry itself then counts, as an invalid ballot.
 	Confirms         int
 	ConfirmedByOwner bool
 }
@@ -88,11 +99,14 @@ func (e Entry) isValid() bool { return e.Version > 0 && e.Choice != Invalid }
 // A Ledger is the state that results from all versions of one voter's ballot (表决记录). The zero Ledger has no ballot.
 // Apply an entry to a copy to preview its effect.
 type Ledger struct {
-	history                       *entryList // all entries that were not retracted
-	current, waiting, conflicting Entry
-	unlogged                      Entry // entered after the close, without a receipt log entry
-	before                        Entry // the ballot that counted when the open dispute was raised
-	settled                       bool  // co-owners have settled a dispute, which fixes the ballot
+	history              *entryList // all entries that were not retracted
+	current, conflicting Entry
+	phone                Entry   // the latest phone ballot, unless the owner has preferred a paper to it
+	sheets               []Sheet // shared by copies of the Ledger, so Apply clones it
+	differing            []Entry
+	decision             sheetDecision
+	before               Entry // the ballot that counted when the open dispute was raised
+	settled              bool  // co-owners have settled a dispute, which fixes the ballot
 }
 
 // entryList is a linked list of entries, the latest first. It is never changed, so that
@@ -117,23 +131,32 @@ func (h *entryList) listEntries() (entries []Entry) {
 func (l Ledger) Current() Entry { return l.current }
 
 // OpenConflict returns the voter's paper ballot that differs from the ballot cast in the mini-program, while the owner
-// has yet to say which one counts. It returns the zero Entry if there is no such conflict.
-func (l Ledger) OpenConflict() Entry { return l.conflicting }
+// has yet to say which one counts, or else the last of the DifferingSheets. It returns the zero Entry if there is
+// neither.
+func (l Ledger) OpenConflict() Entry {
+	if differing := l.DifferingSheets(); len(differing) > 0 {
+		return differing[len(differing)-1]
+	}
+	return l.conflicting
+}
 
 // Unconfirmed returns the voter's paper ballot that does not count yet, or the zero Entry if there is none. That is the
 // paper that awaits a second person's check (复核), or else the paper that awaits an entry in the log of received papers
-// (收票登记). The vote's final result (封存) lists such a ballot but does not count it.
+// (收票登记). The vote's final result (封存) lists such a ballot but does not count it. Of several sheets, it returns one at
+// a time.
 func (l Ledger) Unconfirmed() Entry {
-	if l.waiting.Version == 0 {
-		return l.unlogged
-	}
-	return l.waiting
+	waiting := l.findSheet(func(s Sheet) bool { return s.Waiting.Version > 0 }).Waiting
+	return cmp.Or(l.Sheet(0).Waiting, waiting, l.Unlogged()) // A co-owners' settlement waits as sheet 0.
 }
 
 // Unlogged returns the paper ballot that was entered after voting closed and is not yet in the log of received papers
 // (收票登记). It returns the zero Entry if there is none. The result's Double field is true only while the ballot also
-// awaits a second person's check (复核).
-func (l Ledger) Unlogged() Entry { return l.unlogged }
+// awaits a second person's check (复核). Of several sheets, one that came late is the last, as it waits for ever.
+func (l Ledger) Unlogged() Entry {
+	timely := l.findSheet(func(s Sheet) bool { return s.Unlogged.Version > 0 && s.Unlogged.Reason != Late })
+	first := l.findSheet(func(s Sheet) bool { return s.Unlogged.Version > 0 })
+	return cmp.Or(timely.Unlogged, first.Unlogged)
+}
 
 // OpenDispute returns a co-owner's unsettled objection to the home's ballot (共有人异议), or the zero Entry if there is
 // none.
@@ -151,9 +174,20 @@ func (l Ledger) Settled() bool { return l.settled }
 // HasOwnersAnswer reports whether a valid ballot of an owner or an owner's agent counts, or awaits its second check or
 // its receipt log entry. A tenant or relative may not answer then.
 func (l Ledger) HasOwnersAnswer() bool {
-	return slices.ContainsFunc([]Entry{l.current, l.waiting, l.unlogged}, func(e Entry) bool {
-		return e.isValid() && !e.NonOwner
-	})
+	return slices.ContainsFunc(l.ListLive(), func(e Entry) bool { return e.isValid() && !e.NonOwner })
+}
+
+// ListLive returns the versions that count, conflict or are pending. If the voter has further sheets, it includes every
+// sheet, because each can come to count.
+func (l Ledger) ListLive() []Entry {
+	live := []Entry{l.current, l.conflicting}
+	for _, s := range l.sheets {
+		live = append(live, s.Waiting, s.Unlogged)
+	}
+	if l.HasFurtherSheets() {
+		live = append(live, l.listTaken()...)
+	}
+	return slices.DeleteFunc(live, func(e Entry) bool { return e.Version == 0 })
 }
 
 // Replay applies all versions of one ballot in version order, and returns the final state. The entries may be passed in
@@ -177,9 +211,9 @@ func Replay(entries []Entry) Ledger {
 //
 // Choice: a ballot cast by phone is stronger evidence, because it has an exact time and a login, whereas a paper's date
 // is typed in by a clerk. So a paper ballot replaces a phone ballot only if the owner confirms the paper. A phone
-// ballot replaces a paper and ends an open conflict. A later paper that counts replaces an earlier paper, even one that
-// awaits its second check. An owner's paper needs no confirmation to replace a tenant's or relative's phone ballot; see
-// Entry.Outranks.
+// ballot replaces a paper and ends an open conflict. A correction that counts replaces the earlier version of its
+// sheet, even one that awaits its second check. An owner's paper needs no confirmation to replace a tenant's or
+// relative's phone ballot; see Entry.Outranks.
 func (l *Ledger) Apply(e Entry) Standing {
 	switch e.Kind {
 	case Retract:
@@ -189,6 +223,7 @@ func (l *Ledger) Apply(e Entry) Standing {
 	default:
 	}
 	l.history = &entryList{e, l.history}
+	l.sheets = slices.Clone(l.sheets)
 	return l.applyEntry(e)
 }
 
@@ -202,22 +237,26 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 		return l.settleDispute(e)
 	case e.Kind == Keep:
 		return l.keepPhoneBallot(e)
+	case e.Kind == Choose, e.Kind == Neither:
+		return l.decideSheets(e)
 	case e.Confirms > 0:
 		return l.confirmPaper(e)
 	case l.isDisputedOrSettled():
 		return Rejected
 	case e.Phone:
 		l.conflicting = Entry{}
+		l.differing = nil
+		l.phone = e
+		l.overruleSheets()
 		return l.takeEntry(e)
 	case e.Unlogged:
-		l.unlogged = e
+		l.editSheet(e.Sheet).Unlogged = e
 		return Unconfirmed
 	}
-	l.unlogged = Entry{}
+	l.editSheet(e.Sheet).Unlogged = Entry{}
 	if e.Double {
 		return l.awaitSecondCheck(e)
 	}
-	l.waiting = Entry{}
 	return l.applyPaper(e)
 }
 
@@ -260,29 +299,37 @@ func (l *Ledger) retractPaper(e Entry) Standing {
 }
 
 // Retractable reports whether the given version of a voter's ballot can be retracted as entered by mistake (录错撤回). It
-// must be a paper ballot that counts now, conflicts with another ballot, or is pending. It cannot be retracted once the
-// owner has confirmed it, or if co-owners dispute the ballot or have settled such a dispute.
+// must be a paper ballot among ListLive. It cannot be retracted once the owner has confirmed or chosen it, or
+// if co-owners dispute the ballot or have settled such a dispute.
 func (l *Ledger) Retractable(version int) bool {
 	if version == 0 || l.isDisputedOrSettled() {
 		return false
 	}
 	for _, h := range l.history.listEntries() {
 		own := h.Version == version && (h.Phone || h.Confirms > 0 || h.Kind != Ballot)
-		if own || h.Confirms == version && h.ConfirmedByOwner && h.Kind == Ballot {
+		vouches := h.ConfirmedByOwner && (h.Kind == Ballot || h.Kind == Choose)
+		isVouchedFor := vouches && h.Confirms == version
+		if own || isVouchedFor {
 			return false
 		}
 	}
-	return slices.Contains([]int{l.current.Version, l.conflicting.Version, l.waiting.Version, l.unlogged.Version}, version)
+	return findVersion(l.ListLive(), version).Version > 0
 }
 
 // awaitSecondCheck marks a paper ballot as waiting for a second person's check (复核), and returns Unconfirmed. If a
 // valid paper differs from the ballot that the voter cast by phone, it returns Conflict instead. The owner is then
 // asked which ballot counts, and that answer takes the place of the second check.
 func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
-	if l.conflicting.Version == l.waiting.Version {
+	sheet := l.editSheet(paper.Sheet)
+	if l.conflicting.Version == sheet.Waiting.Version {
 		l.conflicting = Entry{}
 	}
-	l.waiting = paper
+	sheet.Waiting = paper
+	sheet.isOverruled = false
+	if l.HasFurtherSheets() {
+		l.rankSheets()
+		return l.StandingOfSheet(paper)
+	}
 	if !l.yieldsToPhone(paper) || paper.Choice == Invalid || paper.saysSame(l.current) {
 		return Unconfirmed
 	}
@@ -300,8 +347,8 @@ func (l *Ledger) yieldsToPhone(paper Entry) bool {
 // ballot. If that paper was awaiting its second check (复核), it no longer is.
 func (l *Ledger) clearConflict() (paper Entry) {
 	paper = l.conflicting
-	if l.waiting.Version == paper.Version {
-		l.waiting = Entry{}
+	if sheet := l.editSheet(paper.Sheet); sheet.Waiting.Version == paper.Version {
+		sheet.Waiting = Entry{}
 	}
 	l.conflicting = Entry{}
 	return paper
@@ -326,8 +373,8 @@ func (l *Ledger) withdrawDispute(e Entry) Standing {
 		return Rejected
 	}
 	l.current, l.before = l.before, Entry{}
-	if l.waiting.Kind == Settle {
-		l.waiting = Entry{}
+	if l.Sheet(0).Waiting.Kind == Settle {
+		l.editSheet(0).Waiting = Entry{}
 	}
 	return Counted
 }
@@ -339,6 +386,7 @@ func (l *Ledger) keepPhoneBallot(e Entry) Standing {
 		return Rejected
 	}
 	l.clearConflict()
+	l.overruleSheets()
 	return Counted
 }
 
@@ -351,40 +399,48 @@ func (l *Ledger) settleDispute(e Entry) Standing {
 		return Rejected
 	}
 	if e.Double {
-		l.waiting = e
+		l.editSheet(0).Waiting = e
 		return Unconfirmed
 	}
 	return l.endDispute(e)
 }
 
 func (l *Ledger) endDispute(e Entry) Standing {
-	l.waiting, l.unlogged, l.conflicting, l.before, l.settled = Entry{}, Entry{}, Entry{}, Entry{}, true
+	*l = Ledger{history: l.history, settled: true}
 	return l.takeEntry(e)
 }
 
 func (l *Ledger) confirmPaper(e Entry) Standing {
+	waiting := l.findSheet(func(s Sheet) bool { return s.Waiting.Version == e.Confirms }).Waiting
+	unlogged := l.findSheet(func(s Sheet) bool { return s.Unlogged.Version == e.Confirms }).Unlogged
 	switch {
-	case !e.ConfirmedByOwner && e.Confirms == l.waiting.Version && l.waiting.Kind == Settle:
-		return l.endDispute(l.waiting)
+	case !e.ConfirmedByOwner && waiting.Kind == Settle:
+		return l.endDispute(waiting)
 	case l.isDisputedOrSettled():
 		return Rejected
 	case e.ConfirmedByOwner && e.Confirms == l.conflicting.Version:
-		return l.takeEntry(l.clearConflict())
-	case !e.ConfirmedByOwner && e.Confirms == l.waiting.Version:
-		paper := l.waiting
-		l.waiting = Entry{}
-		return l.applyPaper(paper)
-	case !e.ConfirmedByOwner && e.Confirms == l.unlogged.Version:
-		l.unlogged.Double = false
+		return l.preferPaperToPhone(e)
+	case !e.ConfirmedByOwner && waiting.Version > 0:
+		return l.applyPaper(waiting)
+	case !e.ConfirmedByOwner && unlogged.Version > 0:
+		l.editSheet(unlogged.Sheet).Unlogged.Double = false
 		return Unconfirmed
 	}
 	return Rejected
 }
 
-// applyPaper applies a paper ballot to a voter's ballot state, and returns the paper's status. It replaces an earlier
-// paper that counts or is in conflict. It replaces a ballot cast by phone only if it outranks it; otherwise a valid
-// paper that differs from that ballot is recorded as a conflict.
+// applyPaper applies a paper ballot to a voter's ballot state, and returns the paper's status. It replaces the
+// earlier version of its sheet. It replaces a ballot cast by phone only if it outranks it; otherwise a valid paper that
+// differs from that ballot is recorded as a conflict.
 func (l *Ledger) applyPaper(paper Entry) Standing {
+	sheet := l.editSheet(paper.Sheet)
+	sheet.Taken = paper
+	sheet.Waiting = Entry{}
+	sheet.isOverruled = false
+	if l.HasFurtherSheets() {
+		l.rankSheets()
+		return l.StandingOfSheet(paper)
+	}
 	l.conflicting = Entry{}
 	switch {
 	case !l.yieldsToPhone(paper):

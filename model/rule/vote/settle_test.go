@@ -52,7 +52,7 @@ func same(a, b Ledger) bool {
 
 // alike is same in all but what led there.
 func alike(a, b Ledger) bool {
-	return a.current == b.current && a.waiting == b.waiting && a.unlogged == b.unlogged &&
+	return a.current == b.current && a.Sheet(0).Waiting == b.Sheet(0).Waiting && a.Unlogged() == b.Unlogged() &&
 		a.conflicting == b.conflicting && a.before == b.before && a.settled == b.settled
 }
 

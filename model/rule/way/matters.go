@@ -17,6 +17,7 @@ const (
 	ReceiptMissing    MatterCode = "receipt_missing"
 	PaperUnconfirmed  MatterCode = "paper_unconfirmed"
 	PaperNoLongerLate MatterCode = "paper_no_longer_late"
+	SheetsDiffer      MatterCode = "sheets_differ"
 	AnswersWaiting    MatterCode = "answers_waiting"
 	CorrectionWaiting MatterCode = "correction_waiting"
 	DenialOpen        MatterCode = "denial_open"
@@ -25,7 +26,7 @@ const (
 )
 
 // Matter is one kind of unfinished work that could change a vote's count. A vote is not sealed (封存) while it has one.
-// Whether a matter is open never depends on the choices on the ballots.
+// Whether a matter is open never depends on which way the ballots go.
 type Matter struct {
 	Code     MatterCode
 	Count    int
@@ -67,7 +68,7 @@ func (m Matters) Describe() string {
 // Uncounted returns the counts of a poll's open matters.
 func (m Matters) Uncounted() Uncounted {
 	return Uncounted{
-		Typed:     int64(m.Count(ReceiptMissing, PaperUnconfirmed)),
+		Typed:     int64(m.Count(ReceiptMissing, PaperUnconfirmed, SheetsDiffer)),
 		Declared:  int64(m.Count(PapersUnentered)),
 		NoneTyped: m.NoneTyped,
 		Printed:   m.Count(PapersUntyped) > 0,

@@ -8,7 +8,7 @@ import (
 // Uncounted counts the paper forms and phone answers of a willingness poll (意愿征询) that do not count yet. Its JSON is a
 // stored format.
 type Uncounted struct {
-	Typed     int64 `json:"typed" doc:"the number of entered paper forms that still lack their entry in the receipt log or their second check"`
+	Typed     int64 `json:"typed" doc:"the number of entered paper forms that still lack their entry in the receipt log, their second check, or a decision between differing sheets"`
 	Declared  int64 `json:"declared" doc:"the number of paper forms that are in the receipt log but have not been entered"`
 	NoneTyped bool  `json:"none_typed" doc:"true if no paper form is entered or in the receipt log, and nobody has ticked the checklist line enter_papers (没有纸质的)"`
 	Printed   bool  `json:"printed" doc:"true if paper forms were printed and none_typed is true"`

@@ -37,6 +37,7 @@ var remedies = map[string]remedy{
 	"paper_spoiled":      {EnterPapers, "重新录入", toTyping, true},
 	"numbers_changed":    {ResolveDoubts, "查看各户", "?tab=reach", true},
 	"paper_conflict":     {ResolveDoubts, "去处理", "?tab=conflicts", false},
+	"sheets_differ":      {ResolveDoubts, "去处理", "?tab=conflicts", false},
 	"ballot_disputed":    {ResolveDoubts, "去处理", "?tab=conflicts", false},
 	"proxy_agent_barred": {ResolveDoubts, "更正录入", toTyping, true},
 	"proxy_agent_many":   {ResolveDoubts, "更正录入", toTyping, true},

@@ -124,13 +124,16 @@ func (s *Service) enterAnswer(tx *gorm.DB, m *lockedMotion, a AcceptedAnswer, li
 	if err != nil {
 		return err
 	}
+	if b.SheetNumber, err = numberAccepted(tx, b, listSheets(versions)); err != nil {
+		return err
+	}
 	if err := s.appendVersion(tx, versions, b, row); err != nil {
 		return err
 	}
 	told := *b
 	// If the author has been verified since, do not ask her to confirm her own answer.
 	told.ResidentID = a.AuthorID
-	return s.notifyOfEntry(tx, &m.Motion, versions, &told)
+	return s.notifyOfEntry(tx, &m.Motion, row, versions, &told)
 }
 
 // followAccepted calls the hook AcceptedChanged if a ballot version made from an accepted answer has started or stopped

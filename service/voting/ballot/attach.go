@@ -27,7 +27,8 @@ var (
 //
 // The whole call fails if the entry does not prove that the papers arrived in time, for example because it was struck
 // out. It also fails if the entry lists too few papers, because linking only some would let the order of voterIDs
-// decide which ballots count. A refusal that concerns only one paper is reported in that paper's result.
+// decide which ballots count. A refusal that concerns only one paper is reported in that paper's result. A voter
+// is named once for each sheet.
 func (s *Service) AttachPapers(ctx context.Context, caller model.Caller, motionID, receiptID string,
 	voterIDs []string) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
@@ -104,7 +105,7 @@ func (s *Service) attachPaper(ctx context.Context, tx *gorm.DB, caller model.Cal
 	if err := s.appendVersion(tx, versions, &b, row); err != nil {
 		return "", err
 	}
-	if err := notifyOfCheck(tx, &m.Motion, &b); err != nil {
+	if err := notifyOfCheck(tx, &m.Motion, row, &b); err != nil {
 		return "", err
 	}
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &m.Motion, "attach_receipt", "")
@@ -117,9 +118,9 @@ func (s *Service) CountFreeSheets(ctx context.Context, m *model.Motion, r *model
 	if err != nil || r.OfAnswers || !line.Rule().ProvesTimely(m.ClosesAt, 0) {
 		return 0, err
 	}
-	var voters []string
-	if err := s.DB.Read(ctx).Raw(votersOfReceipt, m.ID, r.ID).Scan(&voters).Error; err != nil {
+	var sheets []motion.VoterSheet
+	if err := s.DB.Read(ctx).Raw(sheetsOfReceipt, m.ID, r.ID).Scan(&sheets).Error; err != nil {
 		return 0, fmt.Errorf("count the papers of receipt %s: %w", r.ID, err)
 	}
-	return max(0, r.Sheets-len(voters)), nil
+	return max(0, r.Sheets-len(sheets)), nil
 }

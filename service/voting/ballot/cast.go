@@ -188,8 +188,7 @@ func readCurrentBallot(tx *gorm.DB, row *model.RollVoter) (standing *model.Ballo
 
 // checkPhoneBallot returns an error if a ballot cast by phone may not replace the voter's currently counted one. A
 // tenant or relative cannot replace the valid ballot of an owner or a proxy (代理人), and a proxy cannot replace the
-// owner's. On paper the rule differs: a proxy's ballot may replace the owner's paper if a reason is given; see
-// enterPaper.
+// owner's.
 func (m *lockedMotion) checkPhoneBallot(r castRequest, row *model.RollVoter, ledger vote.Ledger) error {
 	if err := cmp.Or(m.checkItems(r.Items), mayReplace(ledger)); err != nil {
 		return err

@@ -100,7 +100,7 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		return "", err
 	}
 	if !told {
-		if err := notifyOfCheck(tx, &w.Motion, &b); err != nil {
+		if err := notifyOfCheck(tx, &w.Motion, row, &b); err != nil {
 			return "", err
 		}
 	}
@@ -132,6 +132,7 @@ type WaitingPaper struct {
 	Properties     []model.RollProperty
 	Scans          []string
 	Answers        opinion.Answers // The answers to the motion's questionnaire.
+	Sheets         int             // How many sheets the voter has.
 	LacksCheck     bool
 	LacksReceipt   bool // The paper was entered after the close and still needs a receipt log entry (收票登记).
 }
@@ -182,7 +183,7 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f Pend
 		out = append(out, WaitingPaper{
 			Ballot: *b, Scans: scans, LacksReceipt: ledger.Unlogged().Version == v.Unconfirmed, Building: v.Building,
 			Unit: v.Unit, Properties: properties[v.ID], Answers: answers,
-			LacksCheck: waitsOf(b, ledger).CheckMissing,
+			LacksCheck: waitsOf(b, ledger).CheckMissing, Sheets: len(listSheets(versions)),
 		})
 	}
 	return out, total, nil

@@ -34,14 +34,14 @@ func TestOnlyTheOwnerEndsAConflict(t *testing.T) {
 				o.Time.Set(b.Motion.CountUntil.Add(-Millisecond)) // the last instant of counting
 				_, err := b.Ballots.ResolveConflictOnPhone(b.Ctx, who, authority.Entitlement{Relation: model.RelationTenant}, b.Motion.ID,
 					b.Voters["1-1-1"],
-					c.which)
+					ballot.Resolution{Stands: c.which})
 				o.Refuses(err, authority.ErrNotYourBallot, "")
-				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
+				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], ballot.Resolution{Stands: c.which})
 				o.Must(err)
 				if v := b.Voter("1-1-1"); v.Choice != c.counts || v.OpenConflict != 0 {
 					t.Errorf("it counts as %s, conflict %d", v.Choice, v.OpenConflict)
 				}
-				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], c.which)
+				_, err = b.Ballots.ResolveConflictOnPhone(b.Ctx, who, e, b.Motion.ID, b.Voters["1-1-1"], ballot.Resolution{Stands: c.which})
 				o.Refuses(err, ballot.ErrNoConflict, "")
 				b.Finish()
 				b.ReadBundle()
@@ -65,10 +65,10 @@ func TestAConflictIsEndedInPersonBeforeTwoNamedPeople(t *testing.T) {
 			{[]string{"甲某", " 甲某 "}, fault.ErrInvalid, "body.witnesses[1]"},
 			{[]string{"甲某", "  "}, fault.ErrInvalid, "body.witnesses[1]"},
 		} {
-			_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, c.witnesses)
+			_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.Resolution{Stands: ballot.PaperStands}, c.witnesses)
 			o.Refuses(err, c.want, c.location)
 		}
-		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PaperStands, []string{"甲某", "乙某"})
+		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.Resolution{Stands: ballot.PaperStands}, []string{"甲某", "乙某"})
 		o.Must(err)
 		if v := b.Voter("1-1-1"); v.Choice != vote.Oppose {
 			t.Errorf("it counts as %s", v.Choice)
@@ -77,7 +77,7 @@ func TestAConflictIsEndedInPersonBeforeTwoNamedPeople(t *testing.T) {
 			t.Error("the witnesses' names are legible in the database")
 		}
 		o.Time.Set(b.Motion.CountUntil)
-		_, err = o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.PhoneStands, []string{"甲某", "乙某"})
+		_, err = o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, voter, ballot.Resolution{Stands: ballot.PhoneStands}, []string{"甲某", "乙某"})
 		o.Refuses(err, motion.ErrNotOpen, "")
 	})
 }
@@ -102,9 +102,9 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 			t.Errorf("checked it stands %s (%v), %d told", standing, err, told())
 		}
 		witnesses := []string{"甲某", "乙某"}
-		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands, witnesses)
+		_, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"], ballot.Resolution{Stands: ballot.PaperStands}, witnesses)
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		if standing, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], ballot.PaperStands,
+		if standing, err := o.Ballots.ResolveConflictInPerson(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], ballot.Resolution{Stands: ballot.PaperStands},
 			witnesses); err != nil || standing != vote.Counted {
 			t.Errorf("on the owner's word the paper stands %s (%v)", standing, err)
 		}

@@ -10,6 +10,8 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/files"
 	"gongdi/model"
+	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -23,13 +25,14 @@ type PaperState string
 const (
 	PaperCounted     PaperState = "counted"
 	PaperUnconfirmed PaperState = "unconfirmed" // Not counted yet; PaperWaits has the reason.
-	PaperConflict    PaperState = "conflict"    // The owner has yet to choose between the paper and the phone ballot.
+	PaperConflict    PaperState = "conflict"    // The paper differs from the phone ballot or from another sheet.
 	PaperInvalid     PaperState = "invalid"
 	PaperReplaced    PaperState = "replaced"
 	PaperRetracted   PaperState = "retracted" // The paper was entered for the wrong voter.
+	PaperSetAside    PaperState = "set_aside" // The paper is valid, but another of the voter's sheets prevails.
 )
 
-// EnteredPaper is a voter's latest paper ballot with its status. The paper's choice is included only for the clerk who
+// EnteredPaper is a paper ballot with its status. The paper's choice is included only for the clerk who
 // entered it. A phone ballot's choice is never included.
 type EnteredPaper struct {
 	model.Ballot
@@ -37,52 +40,105 @@ type EnteredPaper struct {
 	Waits PaperWaits
 	Own   bool     // True if the caller entered the paper.
 	Scans []string // The scans' file ids; set only for the clerk who entered the paper and for checkers.
+
+	Agent   *Proxy          // The power of attorney that came with the paper, with the agent's name masked.
+	Answers opinion.Answers // The answers to the questionnaire; set only for the clerk who entered the paper.
 }
 
-// PaperOf returns the latest paper ballot entered for a voter, or fault.ErrNotFound if there is none.
-func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID, voterID string) (*EnteredPaper, error) {
+// PaperOf returns the latest paper ballot entered for a voter, or fault.ErrNotFound if there is none. It also returns
+// the latest version of each sheet that was not retracted.
+func (s *Service) PaperOf(ctx context.Context, caller model.Caller, motionID,
+	voterID string) (latest *EnteredPaper, sheets []*EnteredPaper, _ error) {
 	db := s.DB.Read(ctx)
 	file, err := readVoterFile(db, motionID, voterID)
 	if err != nil {
+		return nil, nil, err
+	}
+	for _, b := range listSheets(file.versions) {
+		sheet, err := s.describeEntered(db, caller, file, b)
+		if err != nil {
+			return nil, nil, err
+		}
+		sheets = append(sheets, sheet)
+	}
+	last := file.findLastEntered()
+	if last == nil {
+		return nil, nil, fault.ErrNotFound
+	}
+	if i := slices.IndexFunc(sheets, func(p *EnteredPaper) bool { return p.Version == last.Version }); i >= 0 {
+		return sheets[i], sheets, nil
+	}
+	latest, err = s.describeEntered(db, caller, file, last)
+	return latest, sheets, err
+}
+
+// findLastEntered returns the voter's latest paper ballot, or nil. A retracted further sheet does not hide the others.
+func (f voterFile) findLastEntered() *model.Ballot {
+	if slices.ContainsFunc(f.versions, func(b model.Ballot) bool { return b.SheetNumber > 0 }) {
+		return latestPaper(f.versions)
+	}
+	for i := range slices.Backward(f.versions) {
+		if isPaperEntry(&f.versions[i]) {
+			return &f.versions[i]
+		}
+	}
+	return nil
+}
+
+func (s *Service) describeEntered(db *gorm.DB, caller model.Caller, file voterFile,
+	b *model.Ballot) (_ *EnteredPaper, err error) {
+	isOwn := b.StaffID == caller.ID && b.Proof != model.ProofAccepted
+	p := &EnteredPaper{Ballot: *b, Own: isOwn, State: stateOfPaper(b, file.row, file.versions),
+		Waits: waitsOf(b, replayVersions(file.versions))}
+	mayCheck := caller.Role.May(model.CheckPaper) && file.showsScans(caller, b)
+	if isOwn || mayCheck {
+		if p.Scans, err = scanIDs(db, b); err != nil {
+			return nil, fmt.Errorf("find the scans of voter %s: %w", b.VoterID, err)
+		}
+	}
+	if p.Agent, err = s.readProxy(b); err != nil {
 		return nil, err
 	}
-	row, versions := file.row, file.versions
-	for _, b := range slices.Backward(versions) {
-		if !isPaperEntry(&b) {
-			continue
-		}
-		isOwn := b.StaffID == caller.ID && b.Proof != model.ProofAccepted
-		p := &EnteredPaper{Ballot: b, Own: isOwn, State: stateOfPaper(&b, row, versions),
-			Waits: waitsOf(&b, replayVersions(versions))}
-		if p.Own || caller.Role.May(model.CheckPaper) && file.showsScans(caller, &b) {
-			if p.Scans, err = scanIDs(db, &b); err != nil {
-				return nil, fmt.Errorf("find the scans of voter %s: %w", voterID, err)
-			}
-		}
-		if !p.Own {
-			p.Choice, p.Items, p.Marks, p.InvalidReason = "", nil, nil, ""
-		}
+	if p.Agent != nil {
+		p.Agent.Agent = roster.MaskName(roster.Person, p.Agent.Agent)
+	}
+	if !isOwn {
+		p.Choice, p.Items, p.Marks, p.InvalidReason = "", nil, nil, ""
 		return p, nil
 	}
-	return nil, fault.ErrNotFound
+	p.Answers, err = s.Surveys.AnswersOnForm(db, b.FormID)
+	return p, err
 }
 
 func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot) PaperState {
+	ledger := replayVersions(versions)
+	sheet := ledger.Sheet(b.SheetNumber)
 	stands := row.CurrentVersion == b.Version || row.CurrentVersion > 0 &&
 		versions[row.CurrentVersion-1].Confirms == b.Version
+	isRanked := ledger.HasFurtherSheets() && sheet.Taken.Version == b.Version
 	switch {
 	case retractedVersions(versions)[b.Version]:
 		return PaperRetracted
-	case row.Unconfirmed == b.Version, replayVersions(versions).Unlogged().Version == b.Version:
+	case sheet.Waiting.Version == b.Version, sheet.Unlogged.Version == b.Version:
 		return PaperUnconfirmed
-	case row.OpenConflict == b.Version:
+	case isInConflict(b, ledger):
 		return PaperConflict
+	case isRanked && (b.Choice == vote.Invalid || ledger.Current().Kind == vote.Neither):
+		return PaperInvalid
 	case stands && b.Choice == vote.Invalid:
 		return PaperInvalid
 	case stands:
 		return PaperCounted
+	case isRanked && !ledger.Current().Phone:
+		return PaperSetAside
 	}
 	return PaperReplaced
+}
+
+// isInConflict reports whether a paper ballot differs from the phone ballot or from another sheet, and awaits a decision.
+func isInConflict(b *model.Ballot, ledger vote.Ledger) bool {
+	return slices.ContainsFunc(append(ledger.DifferingSheets(), ledger.OpenConflict()),
+		func(e vote.Entry) bool { return e.Version == b.Version })
 }
 
 // scanIDs returns the file ids of a paper ballot's scans. A scan is attached either to the ballot version or to its
@@ -118,7 +174,7 @@ func readVoterFile(db *gorm.DB, motionID, voterID string) (voterFile, error) {
 //   - the paper conflicts with another ballot, and the conflict is undecided;
 //   - the caller entered the paper, or added a ballot version that refers to it, such as its confirmation.
 func (f voterFile) showsScans(caller model.Caller, paper *model.Ballot) bool {
-	if f.sealed || paper.Version == f.row.Unconfirmed || paper.Version == f.row.OpenConflict {
+	if f.sealed || paper.Version == f.row.Unconfirmed || isInConflict(paper, replayVersions(f.versions)) {
 		return true
 	}
 	return slices.ContainsFunc(f.versions, func(b model.Ballot) bool {

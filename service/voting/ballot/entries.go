@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/voting/motion"
 )
 
 // PaperWaits gives the reasons why a paper ballot in the state "unconfirmed" does not count yet.
@@ -21,21 +22,23 @@ type PaperWaits struct {
 }
 
 func waitsOf(b *model.Ballot, ledger vote.Ledger) PaperWaits {
-	if unlogged := ledger.Unlogged(); unlogged.Version == b.Version {
+	sheet := ledger.Sheet(b.SheetNumber)
+	if unlogged := sheet.Unlogged; unlogged.Version == b.Version {
 		return PaperWaits{CheckMissing: unlogged.Double, ReceiptMissing: true, Late: b.InvalidReason == model.InvalidLate}
 	}
-	return PaperWaits{CheckMissing: ledger.Unconfirmed().Version == b.Version}
+	return PaperWaits{CheckMissing: sheet.Waiting.Version == b.Version}
 }
 
 func isPaperEntry(b *model.Ballot) bool {
 	return b.StaffID != "" && b.Confirms == 0 && b.Word == vote.Ballot
 }
 
-// PaperStatus is the status of a voter's latest paper ballot, without its choice.
+// PaperStatus is the status of one of a voter's sheets, without its choice.
 type PaperStatus struct {
 	VoterID string     `json:"voter_id"`
+	Sheet   int        `json:"sheet" doc:"which of the voter's sheets this is, from 1"`
 	Homes   []string   `json:"homes"`
-	Codes   []string   `json:"codes" doc:"the codes of the voter's printed sheets that were entered and not retracted"`
+	Codes   []string   `json:"codes" doc:"the printed codes under which the sheet was entered and not retracted"`
 	State   PaperState `json:"state" enum:"@paper_state"`
 	PaperWaits
 
@@ -65,8 +68,8 @@ const (
 	sheetsEntered  = "SELECT id, code FROM sheets WHERE id IN (SELECT sheet_id FROM ballots WHERE motion_id = @motion)"
 )
 
-// ListEntries returns the status of each voter's latest paper ballot, in door-to-door order. Voters without a paper
-// ballot are left out. A retracted paper is used only if the voter has no other.
+// ListEntries returns the status of each sheet, in door-to-door order. Voters without a paper ballot are left
+// out. A retracted paper is used only if the voter has no other.
 func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID string) ([]PaperStatus, error) {
 	var voters []model.RollVoter
 	var ballots []model.Ballot
@@ -92,27 +95,31 @@ func (s *Service) ListEntries(ctx context.Context, caller model.Caller, motionID
 	versions := slicex.GroupBy(ballots, func(b model.Ballot) string { return b.VoterID })
 	homesOf := slicex.GroupBy(homes, func(h model.RollProperty) string { return h.VoterID })
 	codes := slicex.ToMap(sheets, func(sheet model.Sheet) (string, string) { return sheet.ID, sheet.Code })
-	lacksScan := slicex.ToMap(papers, func(p StaffPaper) (string, bool) { return p.VoterID, !p.HasScan })
+	lacksScan := slicex.ToMap(papers, func(p StaffPaper) (motion.VoterSheet, bool) { return p.VoterSheet, !p.HasScan })
 	var out []PaperStatus
 	for _, v := range voters {
-		if status := statusOf(&v, versions[v.ID], codes); status.State != "" {
+		sheets := listSheets(versions[v.ID])
+		if retracted := latestPaper(versions[v.ID]); len(sheets) == 0 && retracted != nil {
+			sheets = append(sheets, retracted)
+		}
+		for _, b := range sheets {
+			status := statusOf(b, &v, versions[v.ID], codes)
 			status.Homes = slicex.Map(homesOf[v.ID], func(h model.RollProperty) string { return h.Label })
-			status.AcceptedMark = MarkAccepted(latestPaper(versions[v.ID]), caller)
-			status.ScanMissing = lacksScan[v.ID] && !status.Accepted
+			status.AcceptedMark = MarkAccepted(b, caller)
+			status.ScanMissing = lacksScan[sheetOf(b)] && !status.Accepted
 			out = append(out, status)
 		}
 	}
 	return out, nil
 }
 
-func statusOf(row *model.RollVoter, versions []model.Ballot, codes map[string]string) PaperStatus {
-	status, retracted := PaperStatus{VoterID: row.ID}, retractedVersions(versions)
-	if b := latestPaper(versions); b != nil {
-		status.State, status.PaperWaits = stateOfPaper(b, row, versions), waitsOf(b, replayVersions(versions))
-		status.EnteredAt = b.CastAt
-	}
+func statusOf(paper *model.Ballot, row *model.RollVoter, versions []model.Ballot, codes map[string]string) PaperStatus {
+	status := PaperStatus{VoterID: row.ID, Sheet: paper.Sheet(), State: stateOfPaper(paper, row, versions),
+		PaperWaits: waitsOf(paper, replayVersions(versions)), EnteredAt: paper.CastAt}
+	retracted := retractedVersions(versions)
 	for _, b := range versions {
-		if code := codes[b.SheetID]; code != "" && !retracted[b.Version] && !slices.Contains(status.Codes, code) {
+		isOfSheet := b.SheetNumber == paper.SheetNumber && !retracted[b.Version]
+		if code := codes[b.SheetID]; code != "" && isOfSheet && !slices.Contains(status.Codes, code) {
 			status.Codes = append(status.Codes, code)
 		}
 	}

@@ -7,8 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/vote"
 	"gongdi/service/voting/authority"
 	"gongdi/service/voting/roll"
 	"gongdi/service/waiting/answercount"
@@ -79,10 +81,11 @@ func (s *Service) addBallots(ctx context.Context, caller model.Caller, mine map[
 }
 
 // readOutranked reports whether an owner's answer keeps the resident from answering for v. It reads the voter's ballots
-// only for a tenant or relative whose home has a pending paper.
+// only for a tenant or relative whose home has a pending paper, or sheets that cancel each other.
 func (s *Service) readOutranked(ctx context.Context, v *OwnVoter) (_ bool, err error) {
 	ledger, _ := ledgerFromRow(&v.Voter)
-	if v.Relation.IsNonOwner() && v.Voter.Unconfirmed > 0 {
+	mayHideOwners := v.Voter.Unconfirmed > 0 || v.Voter.InvalidReason == model.InvalidSpoiled
+	if v.Relation.IsNonOwner() && mayHideOwners {
 		_, ledger, err = ledgerOf(s.DB.Read(ctx), &v.Voter)
 	}
 	return isOutranked(&v.Voter, ledger, v.Relation), err
@@ -146,11 +149,20 @@ func (s *Service) standingBallot(ctx context.Context, caller model.Caller, v *Ow
 	return &cast, err
 }
 
-// DifferingPaper returns the paper ballot that conflicts with the voter's phone ballot, so that an owner can choose
-// between them. It returns nil if there is no conflict or the resident is not an owner.
-func (s *Service) DifferingPaper(ctx context.Context, v OwnVoter) (*model.Ballot, error) {
+// DifferingPapers returns the papers between which an owner is asked to choose: the one that conflicts with the voter's
+// phone ballot, or else the sheets that differ from each other. It returns nil if there is no conflict or the resident
+// is not an owner.
+func (s *Service) DifferingPapers(ctx context.Context, v OwnVoter) ([]model.Ballot, error) {
 	if v.Voter.OpenConflict == 0 || v.Relation != model.RelationOwner {
 		return nil, nil
 	}
-	return readBallot(s.DB.Read(ctx), v.Voter.MotionID, v.Voter.ID, v.Voter.OpenConflict)
+	versions, ledger, err := ledgerOf(s.DB.Read(ctx), &v.Voter)
+	if err != nil {
+		return nil, err
+	}
+	papers := ledger.DifferingSheets()
+	if len(papers) == 0 && ledger.OpenConflict().Version > 0 {
+		papers = []vote.Entry{ledger.OpenConflict()}
+	}
+	return slicex.Map(papers, func(e vote.Entry) model.Ballot { return versions[e.Version-1] }), nil
 }

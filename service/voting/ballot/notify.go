@@ -16,16 +16,24 @@ func newNotification(b *model.Ballot, kind, text string) messages.Notification {
 		PushText: "您家的票有变动，请看一看"}
 }
 
-// describePaper returns the notification that tells a home's owners about ballot b, which staff entered. Usually it
-// asks them to check the entry. If b conflicts with a ballot cast in the mini-program, it asks them to choose between
-// the two. The text does not ask the reader to vote, because it stays in the inbox after voting has closed.
-func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
-	if b.Standing == vote.Conflict {
-		n := newNotification(b, "ballot_conflict", "您家投了两次，选的不一样，请您定一个\n"+
-			"纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"+messages.DenialAdvice)
-		n.Asks = true
-		return n
+// notifyOfConflict asks a home's owners to choose between the paper ballot b and their phone ballot or another sheet.
+func notifyOfConflict(tx *gorm.DB, row *model.RollVoter, b *model.Ballot) error {
+	_, ledger, err := ledgerOf(tx, row)
+	if err != nil {
+		return err
 	}
+	detail := "纸上和手机上不一样。现在按手机上的算，计票结束以前可以改。"
+	if len(ledger.DifferingSheets()) > 0 {
+		detail = "交来的几张纸不一样。您不定的话，社区对着纸看哪张在后。"
+	}
+	n := newNotification(b, "ballot_conflict", "您家投了两次，选的不一样，请您定一个\n"+detail+messages.DenialAdvice)
+	n.Asks = true
+	return notifyOwners(tx, b, n)
+}
+
+// describePaper returns the notification that asks a home's owners to check ballot b, which staff entered. The text
+// does not ask the reader to vote, because it stays in the inbox after voting has closed.
+func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 	if b.Proof == model.ProofAccepted {
 		return newNotification(b, messages.BallotEntered, "有人用手机替您家答了，请看对不对\n社区核对后已计入。不是您家答的，请点开告诉社区。")
 	}
@@ -37,12 +45,18 @@ func describePaper(m *model.Motion, b *model.Ballot) messages.Notification {
 }
 
 // notifyOfEntry notifies the owners of a newly entered paper ballot, without waiting for its second check.
-func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.Ballot, b *model.Ballot) error {
+func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, row *model.RollVoter, versions []model.Ballot,
+	b *model.Ballot) (err error) {
 	n := describePaper(m, b)
-	if b.Standing != vote.Conflict && !b.Outranks && hasPhoneBallot(versions) {
+	if !b.Outranks && hasPhoneBallot(versions) {
 		n.Text = m.Reword("您家在手机上投过，社区又录了一张纸质票\n工作人员会知道两张票选的是不是一样。") + messages.DenialAdvice
 	}
-	if err := notifyOwners(tx, b, n); err != nil {
+	if b.Standing == vote.Conflict {
+		err = notifyOfConflict(tx, row, b)
+	} else {
+		err = notifyOwners(tx, b, n)
+	}
+	if err != nil {
 		return err
 	}
 	return s.TextOwners(tx, b.MotionID, b.VoterID)
@@ -52,9 +66,9 @@ func (s *Service) notifyOfEntry(tx *gorm.DB, m *model.Motion, versions []model.B
 // receipt log entry (收票登记). If the paper conflicts with another ballot, the owners are asked to choose. Otherwise only
 // owners who have had no notification of a paper in this vote are told, such as one who linked an account after the
 // paper was entered.
-func notifyOfCheck(tx *gorm.DB, m *model.Motion, b *model.Ballot) error {
+func notifyOfCheck(tx *gorm.DB, m *model.Motion, row *model.RollVoter, b *model.Ballot) error {
 	if b.Standing == vote.Conflict {
-		return notifyOwners(tx, b, describePaper(m, b))
+		return notifyOfConflict(tx, row, b)
 	}
 	owners, err := authority.OwnersBound(tx, b.MotionID, b.VoterID, b.CastAt)
 	if err != nil {

@@ -39,7 +39,9 @@ type Paper struct {
 	ReceivedAt       *time.Time
 	ReceiptID        string // The receipt log entry (收票登记) with which the paper came in.
 	Proxy            *Proxy
-	Reason           string // The reason for changing an earlier entry.
+	Another          bool   // True for a further sheet of the voter.
+	Reason           string // The reason for correcting a sheet.
+	Corrects         int    // The sheet to correct, from 1; 0 for the last.
 	Scans            []string
 	SheetID          string             // The printed sheet on which the ballot was filled in.
 	RepresentationID string             // The representation (代表资格) of the person who signed in the owner's place.
@@ -64,12 +66,13 @@ const ballotProxy vault.Field = "ballot.proxy"
 // Errors for entering a paper ballot.
 var (
 	ErrPaperLate     = fault.New(fault.Invalid, "paper_late", "收到时间不在发布至截止之间，逾期的不能计入")
-	ErrReasonMissing = fault.New(fault.Invalid, "reason_required", "更改已录入的内容须说明理由")
+	ErrReasonMissing = fault.New(fault.Invalid, "reason_required", "这一户已有录入：更正须说明理由，又交来一张的请按另一张录入")
 )
 
 // EnterPaper records a paper ballot and returns its status. It is allowed from the opening of the vote until the end of
-// counting. Repeating the voter's latest entry creates no new version, unless the paper lacked proof of arriving in
-// time (收票登记) and now has it or no longer needs it.
+// counting. A paper is a further sheet if it says so, and a correction if it has a reason. Otherwise, repeating a sheet
+// creates no new version, unless the paper lacked proof of arriving in time (收票登记) and now has it or no longer needs
+// it.
 func (s *Service) EnterPaper(ctx context.Context, caller model.Caller, p Paper) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, p.MotionID, func(tx *gorm.DB) (vote.Standing, error) {
 		return s.enterPaper(ctx, tx, caller, p)
@@ -81,56 +84,77 @@ func (s *Service) enterPaper(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err != nil {
 		return "", err
 	}
-	if err := errors.Join(w.checkPaper(p), w.checkItems(p.Items), w.checkSigner(p)); err != nil {
-		return "", fault.First(err)
-	}
-	if err := cmp.Or(w.checkPaperMarks(&p), checkRepresentation(tx, p)); err != nil {
-		return "", err
-	}
 	versions, ledger, err := ledgerOf(tx, row)
 	if err != nil {
 		return "", err
 	}
-	if err := mayReplace(ledger); err != nil {
-		return "", err
-	}
-	if err := checkNotWrittenOff(tx, w, p); err != nil {
-		return "", err
-	}
-	if p.Relation.IsNonOwner() && ledger.HasOwnersAnswer() {
-		return "", ErrOwnerHasAnswered
-	}
-	b, err := s.newPaperBallot(caller, p, w, row)
+	b, earlier, err := s.preparePaper(tx, caller, w, row, p, versions)
 	if err != nil {
 		return "", err
 	}
-	if err := s.attachToReceipt(tx, w, &b, p.ReceiptID); err != nil {
-		return "", err
-	}
-	if b.FormID, err = s.saveAnswers(tx, row, p.Choice, p.Form); err != nil {
-		return "", err
-	}
-	if last := lastPaper(versions); last != nil && !outranksPaper(&b, last) {
-		same, err := s.samePaper(last, &b)
+	if earlier != nil {
+		same, err := s.samePaper(earlier, b)
 		if err != nil {
 			return "", err
 		}
-		unlogged := ledger.Unlogged()
+		unlogged := ledger.Sheet(earlier.SheetNumber).Unlogged
+		isOldConflict := row.OpenConflict == earlier.Version && !ledger.HasFurtherSheets() && outranksPhone(b, versions)
 		switch {
-		case same && unlogged.Version == last.Version && !b.Unlogged: // The same paper, now with its receipt log entry.
-			if err := continueEntry(tx, &b, last, unlogged); err != nil {
+		case same && unlogged.Version == earlier.Version && !b.Unlogged: // The same paper, now with its receipt log entry.
+			if err := continueEntry(tx, b, earlier, unlogged); err != nil {
 				return "", err
 			}
-		case same && row.OpenConflict == last.Version && outranksPhone(&b, versions): // A conflict of an earlier release.
+		case same && isOldConflict: // An earlier release stored it without Outranks.
 		case same: // A repeated entry, perhaps now with a scan.
-			return currentStatusOf(row, last, ledger.Current().Marks),
-				files.Attach(tx, caller, scansOf(last.ID), p.Scans, "body.scan_file_ids")
+			return currentStatusOf(row, earlier, ledger),
+				files.Attach(tx, caller, scansOf(earlier.ID), p.Scans, "body.scan_file_ids")
 		case p.Reason == "":
 			return "", ErrReasonMissing.At("body.reason", "请填写更改的理由")
 		}
 	}
-	err = s.savePaper(ctx, tx, caller, w, versions, &b, row, p)
+	err = s.savePaper(ctx, tx, caller, w, versions, b, row, p)
 	return b.Standing, err
+}
+
+// preparePaper validates a paper and returns its new version, which is not stored yet. It also returns the latest
+// version of the sheet that the paper corrects or repeats, or nil if the paper is a new sheet.
+func (s *Service) preparePaper(tx *gorm.DB, caller model.Caller, m *lockedMotion, row *model.RollVoter, p Paper,
+	versions []model.Ballot) (b, earlier *model.Ballot, err error) {
+	sheets := listSheets(versions)
+	ledger := replayVersions(versions)
+	if earlier, err = findCorrected(p, sheets); err != nil {
+		return nil, nil, err
+	}
+	if err := s.keepAgent(&p, earlier); err != nil {
+		return nil, nil, err
+	}
+	if err := errors.Join(m.checkPaper(p), m.checkItems(p.Items), m.checkSigner(p)); err != nil {
+		return nil, nil, fault.First(err)
+	}
+	if err := cmp.Or(m.checkPaperMarks(&p), checkRepresentation(tx, p), mayReplace(ledger)); err != nil {
+		return nil, nil, err
+	}
+	if b, err = s.newPaperBallot(caller, p, m, row); err != nil {
+		return nil, nil, err
+	}
+	if b.FormID, err = s.saveAnswers(tx, row, p.Choice, p.Form); err != nil {
+		return nil, nil, err
+	}
+	if earlier == nil && !p.Another {
+		if earlier, err = s.findRepeated(b, sheets); err != nil {
+			return nil, nil, err
+		}
+	}
+	if yieldsToOwner(p, earlier, ledger) {
+		return nil, nil, ErrOwnerHasAnswered
+	}
+	if b.SheetNumber, err = numberPaper(tx, b, earlier, sheets, ledger); err != nil {
+		return nil, nil, err
+	}
+	if err := checkNotWrittenOff(tx, m, b); err != nil {
+		return nil, nil, err
+	}
+	return b, earlier, s.attachToReceipt(tx, m, b, p.ReceiptID)
 }
 
 // continueEntry lets b, a new version of a paper ballot, take over from the old version, last, so that staff need not
@@ -157,10 +181,15 @@ func (s *Service) savePaper(ctx context.Context, tx *gorm.DB, caller model.Calle
 	if err := s.appendVersion(tx, versions, b, row); err != nil {
 		return err
 	}
+	if b.SheetNumber > 0 { // The ranking of sheets would take in one that was ruled invalid while it did not count.
+		if err := s.retractRevived(tx, caller.ID, row); err != nil {
+			return err
+		}
+	}
 	if err := files.Attach(tx, caller, scansOf(b.ID), p.Scans, "body.scan_file_ids"); err != nil {
 		return err
 	}
-	if err := s.notifyOfEntry(tx, &m.Motion, versions, b); err != nil {
+	if err := s.notifyOfEntry(tx, &m.Motion, row, versions, b); err != nil {
 		return err
 	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, &m.Motion, "enter", p.Reason)
@@ -218,13 +247,13 @@ func (m *lockedMotion) inTime(received time.Time) bool {
 	return received.Before(m.ClosesAt) && !received.Before(*m.PublishedAt)
 }
 
-func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, row *model.RollVoter) (model.Ballot,
+func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, row *model.RollVoter) (*model.Ballot,
 	error) {
 	proxy := ""
 	if p.Proxy != nil {
 		text, err := json.Marshal(p.Proxy)
 		if err != nil {
-			return model.Ballot{}, fmt.Errorf("write a proxy: %w", err)
+			return nil, fmt.Errorf("write a proxy: %w", err)
 		}
 		proxy = s.Vault.Encrypt(ballotProxy, string(text))
 	}
@@ -232,7 +261,7 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 	if received != nil {
 		received = new(store.Millisecond(*received))
 	}
-	return model.Ballot{
+	return &model.Ballot{
 		MotionID: p.MotionID, VoterID: p.VoterID, Version: row.Version + 1, ID: store.NewID(),
 		Channel: p.Channel, Choice: p.Choice, Items: p.Items, Marks: p.Marks, InvalidReason: p.InvalidReason,
 		SignedOn: p.SignedOn, ReceivedAt: received, CastAt: m.now, StaffID: caller.ID,
@@ -240,17 +269,6 @@ func (s *Service) newPaperBallot(caller model.Caller, p Paper, m *lockedMotion, 
 		DoubleCheck: m.PaperCheck == model.PaperDouble, Reason: p.Reason, SheetID: p.SheetID,
 		RepresentationID: p.RepresentationID, Area: row.Area,
 	}, nil
-}
-
-// lastPaper returns the latest paper ballot entry that was not retracted, or nil.
-func lastPaper(versions []model.Ballot) *model.Ballot {
-	gone := retractedVersions(versions)
-	for i := len(versions) - 1; i >= 0; i-- {
-		if b := &versions[i]; !entryOf(b).Phone && b.Confirms == 0 && !gone[b.Version] {
-			return b
-		}
-	}
-	return nil
 }
 
 // samePaper reports whether two ballot versions record the same paper ballot. It is false if either was not a real
@@ -277,15 +295,16 @@ func (s *Service) samePaper(a, b *model.Ballot) (bool, error) {
 }
 
 // currentStatusOf returns the present status of b, a paper ballot that was entered earlier: counted, awaiting
-// confirmation, in conflict or rejected. It compares b with the voter's current ballot, which is given by row and
-// currentMarks.
-func currentStatusOf(row *model.RollVoter, b *model.Ballot, currentMarks string) vote.Standing {
+// confirmation, in conflict or rejected.
+func currentStatusOf(row *model.RollVoter, b *model.Ballot, ledger vote.Ledger) vote.Standing {
 	switch {
+	case ledger.HasFurtherSheets():
+		return ledger.StandingOfSheet(entryOf(b))
 	case b.Version == row.OpenConflict:
 		return vote.Conflict
 	case b.Version == row.Unconfirmed:
 		return vote.Unconfirmed
-	case b.Choice != vote.Invalid && b.Choice == row.Choice && vote.KeyOf(b.Marks) == currentMarks:
+	case b.Choice != vote.Invalid && b.Choice == row.Choice && vote.KeyOf(b.Marks) == ledger.Current().Marks:
 		return vote.Counted
 	}
 	return vote.Rejected

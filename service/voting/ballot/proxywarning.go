@@ -2,7 +2,6 @@ package ballot
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"slices"
 
@@ -26,7 +25,7 @@ type ProxyWarning struct {
 // proxyPapers selects a motion's paper ballots that an owner's agent signed (委托), with the voters' homes. It selects a
 // paper that counts now, is not confirmed yet, or conflicts with the voter's phone ballot. Papers entered as invalid
 // are left out.
-const proxyPapers = `SELECT b.voter_id, b.proxy, p.label FROM roll_voters v
+const proxyPapers = `SELECT b.id, b.voter_id, b.proxy, p.label FROM roll_voters v
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id
 JOIN roll_properties p ON p.motion_id = v.motion_id AND p.voter_id = v.id
 WHERE v.motion_id = ? AND (v.channel = 'proxy' OR v.unconfirmed > 0 OR v.open_conflict > 0)
@@ -106,7 +105,7 @@ func (s *Service) warnOfProxies(db *gorm.DB, m *model.Motion, onlyVoter string) 
 }
 
 func (s *Service) papersByAgent(db *gorm.DB, m *model.Motion) ([]*agentPapers, error) {
-	var rows []struct{ VoterID, Proxy, Label string }
+	var rows []struct{ ID, VoterID, Proxy, Label string }
 	if err := db.Raw(proxyPapers, m.ID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the proxy papers of motion %s: %w", m.ID, err)
 	}
@@ -120,13 +119,9 @@ func (s *Service) papersByAgent(db *gorm.DB, m *model.Motion) ([]*agentPapers, e
 	var agents []*agentPapers
 	byName := map[string]*agentPapers{}
 	for _, row := range rows {
-		var proxy Proxy
-		text, err := s.Vault.Decrypt(ballotProxy, row.Proxy)
-		if err == nil {
-			err = json.Unmarshal([]byte(text), &proxy)
-		}
+		proxy, err := s.readProxy(&model.Ballot{ID: row.ID, Proxy: row.Proxy})
 		if err != nil {
-			return nil, fmt.Errorf("read the proxy of voter %s: %w", row.VoterID, err)
+			return nil, err
 		}
 		key := roster.NameKey(proxy.Agent)
 		if byName[key] == nil {

@@ -31,11 +31,6 @@ func outranksPhone(b *model.Ballot, versions []model.Ballot) bool {
 	return false
 }
 
-// outranksPaper reports whether b is an owner's valid paper and last a tenant's or relative's. b then corrects nothing.
-func outranksPaper(b, last *model.Ballot) bool {
-	return VersionOf(b, "").MayOutrank() && last.Relation.IsNonOwner()
-}
-
 // yieldsToStanding reports whether r is a waiting answer that must not replace what the home has answered: any answer
 // of an owner, or, if its author is no owner, an answer that was recorded after hers. standing is the counted ballot,
 // or nil.

@@ -213,20 +213,22 @@ func (s *Service) DecryptNames(field vault.Field, sealed string) ([]string, erro
 const (
 	receiptOfMotion = "SELECT * FROM paper_receipts WHERE motion_id = ? AND id = ?"
 
-	// votersOfReceipt selects the voters whose paper ballots are linked to one entry of the log of received papers
-	// (收票登记). An entry states how many papers came in, which limits the links made after the close. A retracted
-	// paper is ignored. A voter whose paper was replaced by a later ballot is still selected.
-	votersOfReceipt = `SELECT DISTINCT b.voter_id FROM ballots b WHERE b.motion_id = ?
+	// ofReceipt selects the paper ballots that are linked to one entry of the log of received papers (收票登记). An entry
+	// states how many papers came in, which limits the links made after the close. A retracted paper is ignored. A
+	// paper that was replaced by a later ballot is still selected.
+	ofReceipt = ` FROM ballots b WHERE b.motion_id = ?
 AND ? IN (b.receipt_id, b.early_receipt_id) AND NOT EXISTS (
 SELECT 1 FROM ballots r WHERE r.motion_id = b.motion_id AND r.voter_id = b.voter_id AND r.confirms = b.version
 AND r.word IN ('retract', 'strike') AND r.standing IN ('counted', 'unconfirmed'))`
+	votersOfReceipt = "SELECT DISTINCT b.voter_id" + ofReceipt
+	sheetsOfReceipt = "SELECT DISTINCT b.voter_id, b.sheet_number" + ofReceipt
 )
 
 // attachToReceipt links a paper ballot to an entry in the log of received papers (收票登记), and copies the entry's time of
 // receipt.
 //
 // After voting has closed, it links the ballot only if the entry shows that it arrived in time and the entry is not
-// used up. An entry for five papers is used up once five other voters' ballots are linked to it, before or after the
+// used up. An entry for five papers is used up once five other sheets are linked to it, before or after the
 // close. A ballot that is entered after the close and not linked is marked Unlogged and does not count yet.
 func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot, receiptID string) error {
 	late := !m.now.Before(m.ClosesAt)
@@ -249,10 +251,11 @@ func (s *Service) attachToReceipt(tx *gorm.DB, m *lockedMotion, b *model.Ballot,
 		return err
 	}
 	if late {
-		var others []string
-		if err := tx.Raw(votersOfReceipt+" AND b.voter_id <> ?", m.ID, receiptID, b.VoterID).Scan(&others).Error; err != nil {
+		var sheets []motion.VoterSheet
+		if err := tx.Raw(sheetsOfReceipt, m.ID, receiptID).Scan(&sheets).Error; err != nil {
 			return fmt.Errorf("count the papers on a line of the receipt log of motion %s: %w", m.ID, err)
 		}
+		others := slices.DeleteFunc(sheets, func(sheet motion.VoterSheet) bool { return sheet == sheetOf(b) })
 		if !line.Rule().ProvesTimely(m.ClosesAt, len(others)) {
 			return nil
 		}

@@ -18,13 +18,13 @@ import (
 var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的录入")
 
 // RetractPaper retracts, with a reason, a paper ballot that was entered for the wrong voter (录错撤回). The ballot that it
-// replaced counts again, unless that one was ruled invalid. If the voter has several papers, a pending one is retracted
-// first, then one that conflicts with the phone ballot. If the motion requires a second check, the clerk who entered
-// the paper may not retract it.
+// replaced counts again, unless that one was ruled invalid. sheet names the voter's sheet from 1, or is 0 for the last; its
+// newest version is retracted. If the motion requires a second check, the clerk who entered the paper may not retract
+// it.
 //
 // Its errors include ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed, ErrBallotSettled, and ErrNotOpen after
 // counting has ended.
-func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionID, voterID,
+func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionID, voterID string, sheet int,
 	reason string) (*model.RollVoter, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (*model.RollVoter, error) {
 		w, row, err := s.lockForPaper(tx, motionID, voterID)
@@ -35,7 +35,7 @@ func (s *Service) RetractPaper(ctx context.Context, caller model.Caller, motionI
 		if err != nil {
 			return nil, err
 		}
-		version, err := retractableVersion(ledger)
+		version, err := retractableVersion(ledger, findSheet(listSheets(versions), sheet))
 		if err != nil {
 			return nil, err
 		}
@@ -78,10 +78,11 @@ func (s *Service) retractEntries(tx *gorm.DB, caller model.Caller, m *lockedMoti
 		}
 		versions = append(versions, b)
 		ledger := replayVersions(versions)
-		if !ledger.Retractable(ledger.Unlogged().Version) {
+		unlogged := ledger.Sheet(paper.SheetNumber).Unlogged
+		if !ledger.Retractable(unlogged.Version) {
 			break
 		}
-		entry = &versions[ledger.Unlogged().Version-1]
+		entry = &versions[unlogged.Version-1]
 		if same, err = s.samePaper(entry, paper); err != nil {
 			return err
 		}
@@ -108,13 +109,17 @@ func newRetraction(paper *model.Ballot, row *model.RollVoter, staffID, reason st
 	return b
 }
 
-// retractableVersion returns the version number of the voter's ballot that would be removed by retracting a mistaken
-// entry (录错撤回).
-func retractableVersion(ledger vote.Ledger) (int, error) {
+// retractableVersion returns the version number that would be removed by retracting (录错撤回) the sheet of paper, which
+// may be nil.
+func retractableVersion(ledger vote.Ledger, paper *model.Ballot) (int, error) {
 	if err := mayReplace(ledger); err != nil {
 		return 0, err
 	}
-	for _, e := range []vote.Entry{ledger.Unlogged(), ledger.Unconfirmed(), ledger.OpenConflict(), ledger.Current()} {
+	if paper == nil {
+		return 0, ErrNothingToRetract
+	}
+	sheet := ledger.Sheet(paper.SheetNumber)
+	for _, e := range []vote.Entry{sheet.Unlogged, sheet.Waiting, sheet.Taken} {
 		if ledger.Retractable(e.Version) {
 			return e.Version, nil
 		}

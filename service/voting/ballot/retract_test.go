@@ -29,10 +29,10 @@ func TestAPaperEnteredForTheWrongVoterIsTakenBack(t *testing.T) {
 			t.Errorf("%+v", v)
 		}
 		for _, at := range []string{"1-1-1", "1-1-2"} {
-			_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters[at], "再撤一次")
+			_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters[at], 0, "再撤一次")
 			o.Refuses(err, ballot.ErrNothingToRetract, "")
 		}
-		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, "none", "没有这户")
+		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, "none", 0, "没有这户")
 		o.Refuses(err, fault.ErrNotFound, "")
 
 		b.WantPaperStatus("1-1-3", vote.Agree, vote.Counted, vote.Agree)
@@ -42,7 +42,7 @@ func TestAPaperEnteredForTheWrongVoterIsTakenBack(t *testing.T) {
 			t.Errorf("the paper stands %s", got)
 		}
 		o.Time.Set(b.Motion.CountUntil)
-		_, err = o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-4"], "晚了")
+		_, err = o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-4"], 0, "晚了")
 		o.Refuses(err, motion.ErrNotOpen, "")
 		tally := b.Finish()
 		if tally.Totals.Agree.Heads != 2 || tally.Totals.Oppose.Heads != 0 {
@@ -58,7 +58,7 @@ func TestWhereTwoCheckNobodyTakesBackTheirOwnEntry(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), Twice)
 		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
-		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-1"], "录错了户")
+		_, err := o.Ballots.RetractPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-1"], 0, "录错了户")
 		o.Refuses(err, ballot.ErrOwnEntry, "")
 		b.RetractAndWant(Colleague, "1-1-1", "")
 		if v := b.Voter("1-1-1"); v.Unconfirmed != 0 {

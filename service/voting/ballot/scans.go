@@ -18,12 +18,13 @@ import (
 
 // StaffPaper is the last paper ballot that staff entered for a voter, ignoring late and retracted papers.
 type StaffPaper struct {
-	ID, VoterID, SheetID string
-	CastAt               time.Time
-	HasScan              bool
+	motion.VoterSheet
+	ID, SheetID string
+	CastAt      time.Time
+	HasScan     bool
 }
 
-const staffPapers = `SELECT p.id, p.voter_id, p.sheet_id, p.cast_at
+const staffPapers = `SELECT p.id, p.voter_id, p.sheet_number, p.sheet_id, p.cast_at
 FROM motions m CROSS JOIN roll_voters v ON v.motion_id = m.id
 CROSS JOIN ballots p ON p.motion_id = m.id AND p.voter_id = v.id AND p.version = ` + motion.LatestPaper + `
 WHERE m.id = ? AND (v.channel IN ('paper', 'proxy') OR v.unconfirmed > 0 OR v.open_conflict > 0) ORDER BY v.position`

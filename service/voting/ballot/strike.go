@@ -51,7 +51,7 @@ func (s *Service) PlanStrike(tx *gorm.DB, motionID, voterID string, ballotIDs []
 		plan.Retract = append(plan.Retract, struck[i])
 		ledger.Apply(vote.Entry{Kind: vote.Retract, Confirms: struck[i]})
 	}
-	standing := []vote.Entry{ledger.Current(), ledger.Unconfirmed(), ledger.OpenConflict()}
+	standing := ledger.ListLive()
 	// Withdrawing the dispute would make the disputed ballot count again.
 	if dispute := ledger.OpenDispute(); dispute.Version > 0 {
 		ledger.Apply(vote.Entry{Kind: vote.Withdraw, Confirms: dispute.Version})
@@ -114,7 +114,9 @@ func (s *Service) listStruckVersions(versions []model.Ballot, ballotIDs []string
 			if err != nil {
 				return nil, err
 			}
-			if b.ID == named[i].ID || isSame && isPaperEntry(&b) && isPaperEntry(&named[i]) {
+			arePapers := isPaperEntry(&b) && isPaperEntry(&named[i])
+			isSameSheet := isSame && arePapers && b.SheetNumber == named[i].SheetNumber
+			if b.ID == named[i].ID || isSameSheet {
 				struck = append(struck, b.Version)
 			}
 		}

@@ -32,7 +32,7 @@ func readBallot(tx *gorm.DB, motionID, voterID string, version int) (*model.Ball
 const intoBallots = `ballots (motion_id, voter_id, version, id, channel, choice, items, comment, comment_digest,
 invalid_reason, signed_on, received_at, cast_at, resident_id, staff_id, relation, proof, proxy, double_check, confirms,
 word, sheet_id, receipt_id, unlogged, grant_id, form_id, representation_id, witnesses, standing, reason, area, salt,
-digest, early_receipt_id, mac, marks, outranks)`
+digest, early_receipt_id, mac, marks, outranks, sheet_number)`
 
 var voterColumns = []string{"choice", "channel", "invalid_reason", "by_owner", "version", "current_version",
 	"open_conflict", "unconfirmed"}
@@ -68,7 +68,7 @@ func (s *Service) insertVersions(tx *gorm.DB, versions ...newVersion) error {
 			b.ResidentID, b.StaffID, b.Relation, b.Proof, b.Proxy, b.DoubleCheck, b.Confirms,
 			b.Word, b.SheetID, b.ReceiptID, b.Unlogged, b.GrantID, b.FormID, b.RepresentationID, b.Witnesses, b.Standing,
 			s.Vault.Encrypt(ballotReason, b.Reason), b.Area, b.Salt, b.Digest, b.EarlyReceiptID, MAC(s.Vault, b), marks,
-			b.Outranks}
+			b.Outranks, b.SheetNumber}
 		voters[i] = store.RowUpdate{ParentID: row.MotionID, ID: row.ID, Values: []any{row.Choice, row.Channel,
 			row.InvalidReason, row.ByOwner, row.Version, row.CurrentVersion, row.OpenConflict, row.Unconfirmed}}
 	}
@@ -187,7 +187,7 @@ func VersionOf(b *model.Ballot, ref string) evidence.Version {
 		CastAt: b.CastAt, Relation: b.Relation, Proof: b.Proof, DoubleCheck: b.DoubleCheck, Confirms: b.Confirms,
 		Word:     b.Word,
 		Standing: b.Standing, Area: evidence.Area(b.Area), Salt: b.Salt,
-		Receipt: b.ReceiptID, Unlogged: b.Unlogged, Outranks: b.Outranks, Marks: b.Marks,
+		Receipt: b.ReceiptID, Unlogged: b.Unlogged, Outranks: b.Outranks, Sheet: b.SheetNumber, Marks: b.Marks,
 	}
 }
 

@@ -102,12 +102,12 @@ func (s *Service) changeWriteOffs(ctx context.Context, motionID string,
 
 // checkNotWrittenOff returns ErrWrittenOff if the paper could only be one of those that were written off, because the
 // result would then both count it and say that it was never typed.
-func checkNotWrittenOff(tx *gorm.DB, locked *lockedMotion, p Paper) error {
+func checkNotWrittenOff(tx *gorm.DB, locked *lockedMotion, b *model.Ballot) error {
 	var stored model.Motion // Locking a voter reads only some of the motion's columns.
 	if err := tx.Raw("SELECT write_offs FROM motions WHERE id = ?", locked.ID).Scan(&stored).Error; err != nil {
 		return fmt.Errorf("read the write-offs of motion %s: %w", locked.ID, err)
 	}
-	if len(stored.WriteOffs) == 0 || p.InvalidReason == model.InvalidLate {
+	if len(stored.WriteOffs) == 0 || b.InvalidReason == model.InvalidLate {
 		return nil
 	}
 	counts, err := motion.CountPapers(tx, &locked.Motion)
@@ -115,7 +115,7 @@ func checkNotWrittenOff(tx *gorm.DB, locked *lockedMotion, p Paper) error {
 		return err
 	}
 	papers := counts[locked.ID]
-	if !papers.HasTyped(p.VoterID) && papers.Unentered <= stored.WriteOffs.SumSheets() {
+	if !papers.HasTyped(sheetOf(b)) && papers.Unentered <= stored.WriteOffs.SumSheets() {
 		return ErrWrittenOff
 	}
 	return nil

@@ -44,6 +44,7 @@ type Door struct {
 	Properties    []model.RollProperty
 	Match         *DoorMatch // Set only in search results.
 	IsOwnConflict bool       // In the list of conflicts: true if the caller entered the paper ballot.
+	SheetsDiffer  bool       // In that list: true if the conflict is between the voter's sheets.
 }
 
 // Query selects a page of a voter roll. A filter that is left at its zero value is not applied.
@@ -116,25 +117,29 @@ func (s *Service) ListFor(ctx context.Context, caller model.Caller, m *model.Mot
 	if err != nil || d.Participation != Disputed {
 		return doors, total, err
 	}
-	return doors, total, markOwnConflicts(s.DB.Read(ctx), caller, doors)
+	return doors, total, describeConflicts(s.DB.Read(ctx), caller, doors)
 }
 
-// markOwnConflicts sets IsOwnConflict on each voter whose paper ballot differs from their phone ballot and was entered
-// by the caller.
-func markOwnConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
+// describeConflicts sets IsOwnConflict and SheetsDiffer on voters who have an open conflict.
+func describeConflicts(db *gorm.DB, caller model.Caller, doors []Door) error {
 	if len(doors) == 0 {
 		return nil
 	}
-	const query = `SELECT b.staff_id, b.voter_id FROM roll_voters v
+	const query = "SELECT b.staff_id, b.voter_id, " + motion.SheetsDiffer + ` AS sheets_differ FROM roll_voters v
 JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.open_conflict
 WHERE v.motion_id = ? AND v.id IN ?`
 	voterIDs := slicex.Map(doors, func(d Door) string { return d.ID })
-	var papers []struct{ StaffID, VoterID string }
+	var papers []struct {
+		StaffID, VoterID string
+		SheetsDiffer     bool
+	}
 	if err := db.Raw(query, doors[0].MotionID, voterIDs).Scan(&papers).Error; err != nil {
 		return fmt.Errorf("find who entered the papers of motion %s: %w", doors[0].MotionID, err)
 	}
 	for _, paper := range papers {
-		doors[slices.Index(voterIDs, paper.VoterID)].IsOwnConflict = caller.IsAccount(paper.StaffID)
+		door := &doors[slices.Index(voterIDs, paper.VoterID)]
+		door.IsOwnConflict = caller.IsAccount(paper.StaffID)
+		door.SheetsDiffer = paper.SheetsDiffer
 	}
 	return nil
 }

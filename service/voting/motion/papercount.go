@@ -18,11 +18,17 @@ type PaperCount struct {
 	Logged    int // the papers on the log's valid lines
 	Unentered int // the logged papers that are not typed, written off or not
 
-	typedAt map[string]time.Time // when each voter's latest paper was typed, by voter ID
+	typedAt map[VoterSheet]time.Time // when the latest version of each sheet was typed
 }
 
-// HasTyped reports whether a paper of the voter accounts for a logged sheet already.
-func (c PaperCount) HasTyped(voterID string) bool { return !c.typedAt[voterID].IsZero() }
+// VoterSheet identifies one of the sheets that a voter handed in.
+type VoterSheet struct {
+	VoterID     string
+	SheetNumber int // see model.Ballot.SheetNumber
+}
+
+// HasTyped reports whether the sheet accounts for a logged paper already.
+func (c PaperCount) HasTyped(sheet VoterSheet) bool { return !c.typedAt[sheet].IsZero() }
 
 // IsEmpty reports whether no paper is logged or typed.
 func (c PaperCount) IsEmpty() bool { return c.Logged == 0 && len(c.typedAt) == 0 }
@@ -30,12 +36,13 @@ func (c PaperCount) IsEmpty() bool { return c.Logged == 0 && len(c.typedAt) == 0
 const (
 	validReceipts = `SELECT motion_id, sheets, received_at, at, already_entered FROM paper_receipts
 WHERE motion_id IN ? AND struck_at IS NULL AND of_answers = 0`
-	typedPapers  = "SELECT b.motion_id, b.voter_id, b.cast_at FROM ballots b WHERE b.motion_id IN ? AND " + isEnteredPaper
+	typedPapers = `SELECT b.motion_id, b.voter_id, b.sheet_number, b.cast_at FROM ballots b
+WHERE b.motion_id IN ? AND ` + isEnteredPaper
 	struckDoubts = "SELECT acts FROM doubts WHERE motion_id IN ? AND status = 'struck'"
 )
 
-// CountPapers returns the paper count of each motion, by ID. A voter's papers count once. A paper that was retracted or
-// entered as late does not count as typed, but one that was ruled invalid (作废) does.
+// CountPapers returns the paper count of each motion, by ID. Each sheet counts once, however often it is corrected. A
+// paper that was retracted or entered as late does not count as typed, but one that was ruled invalid (作废) does.
 func CountPapers(db *gorm.DB, motions ...*model.Motion) (map[string]PaperCount, error) {
 	ids := ListIDs(motions)
 	var lines []model.PaperReceipt
@@ -59,8 +66,9 @@ func ListIDs(motions []*model.Motion) []string {
 }
 
 type typedPaper struct {
-	MotionID, VoterID string
-	CastAt            time.Time
+	VoterSheet
+	MotionID string
+	CastAt   time.Time
 }
 
 func readTypedPapers(db *gorm.DB, motionIDs []string) ([]typedPaper, error) {
@@ -68,6 +76,17 @@ func readTypedPapers(db *gorm.DB, motionIDs []string) ([]typedPaper, error) {
 	if err := db.Raw(typedPapers, motionIDs).Scan(&papers).Error; err != nil {
 		return nil, fmt.Errorf("read the typed papers of %d motions: %w", len(motionIDs), err)
 	}
+	struck, err := readStruckPapers(db, motionIDs)
+	return append(papers, struck...), err
+}
+
+// ListStruckSheets returns the sheets of a motion that were ruled invalid (作废).
+func ListStruckSheets(db *gorm.DB, motionID string) ([]VoterSheet, error) {
+	papers, err := readStruckPapers(db, []string{motionID})
+	return slicex.Map(papers, func(p typedPaper) VoterSheet { return p.VoterSheet }), err
+}
+
+func readStruckPapers(db *gorm.DB, motionIDs []string) (papers []typedPaper, _ error) {
 	var struck []model.Doubt
 	if err := db.Raw(struckDoubts, motionIDs).Scan(&struck).Error; err != nil {
 		return nil, fmt.Errorf("read the struck papers of %d motions: %w", len(motionIDs), err)
@@ -75,7 +94,8 @@ func readTypedPapers(db *gorm.DB, motionIDs []string) ([]typedPaper, error) {
 	for _, d := range struck {
 		for _, a := range d.Acts {
 			if a.Kind == model.ActBallot && a.EnteredBy != "" && !a.IsAccepted {
-				papers = append(papers, typedPaper{MotionID: a.MotionID, VoterID: a.VoterID, CastAt: a.At})
+				sheet := VoterSheet{VoterID: a.VoterID, SheetNumber: a.SheetNumber}
+				papers = append(papers, typedPaper{VoterSheet: sheet, MotionID: a.MotionID, CastAt: a.At})
 			}
 		}
 	}
@@ -83,10 +103,10 @@ func readTypedPapers(db *gorm.DB, motionIDs []string) ([]typedPaper, error) {
 }
 
 func newPaperCount(m *model.Motion, lines []model.PaperReceipt, papers []typedPaper) PaperCount {
-	count := PaperCount{typedAt: make(map[string]time.Time, len(papers))}
+	count := PaperCount{typedAt: make(map[VoterSheet]time.Time, len(papers))}
 	for _, p := range papers {
-		if p.CastAt.After(count.typedAt[p.VoterID]) {
-			count.typedAt[p.VoterID] = p.CastAt
+		if p.CastAt.After(count.typedAt[p.VoterSheet]) {
+			count.typedAt[p.VoterSheet] = p.CastAt
 		}
 	}
 	batches := make([]vote.Batch, len(lines))

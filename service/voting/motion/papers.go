@@ -34,13 +34,21 @@ const (
 AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract')"
 	papersEntered = "FROM ballots b WHERE b.motion_id = m.id AND " + isEnteredPaper
 
-	// VotersEntered is the SQL expression for the number of voters whose paper ballot has been entered. It ignores
-	// papers that were retracted or marked as handed in late.
-	VotersEntered = "(SELECT COUNT(DISTINCT b.voter_id) " + papersEntered + ")"
+	// SheetsEntered is the SQL expression for the number of sheets that have been entered. It ignores papers that were
+	// retracted or marked as handed in late.
+	SheetsEntered = "(SELECT COUNT(DISTINCT CONCAT(b.voter_id, ' ', b.sheet_number)) " + papersEntered + ")"
 	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v, or NULL.
 	// It ignores papers that were retracted or marked as handed in late.
 	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
+	// LatestOfSheet is like LatestPaper, for the sheet of the ballot version with alias p.
+	LatestOfSheet = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id" +
+		" AND b.sheet_number = p.sheet_number)"
 )
+
+// SheetsDiffer is the SQL condition that the open conflict of a voter (roll_voters, alias v) is between sheets, and not
+// with a phone ballot.
+const SheetsDiffer = `(v.open_conflict > 0 AND EXISTS (SELECT 1 FROM ballots c WHERE c.motion_id = v.motion_id
+AND c.voter_id = v.id AND c.version = v.current_version AND c.staff_id <> ''))`
 
 // DefaultBallotBox returns the default place for handing in paper ballots: the convener's office.
 func DefaultBallotBox(convener string) string { return store.FitColumn(convener+"办公室", 200) }

@@ -145,7 +145,7 @@ func (o *Office) Scan(by model.Caller) string {
 // counts. who is the staff member who retracts it, and at is the home's address, such as "1-1-1".
 func (b *Meeting) RetractAndWant(who model.Caller, at string, counts vote.Choice) {
 	b.T.Helper()
-	row, err := b.Ballots.RetractPaper(b.Ctx, who, b.Motion.ID, b.Voters[at], "录错了户")
+	row, err := b.Ballots.RetractPaper(b.Ctx, who, b.Motion.ID, b.Voters[at], 0, "录错了户")
 	b.Must(err)
 	if kept := b.Voter(at); kept.Choice != counts || *row != kept {
 		b.T.Errorf("kept %+v, answered %+v, want %q", kept, row, counts)

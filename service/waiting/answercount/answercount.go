@@ -39,7 +39,8 @@ AND NOT EXISTS (` + laterVersions + `c.confirms = b.version AND c.word = 'retrac
 AND NOT EXISTS (` + laterVersions + tookItsPlace + `)))`
 	// tookItsPlace is the SQL condition that c is a paper ballot that replaced the voter's earlier ballot b. No ballot
 	// cast by phone may lie between the two. Unless c counts now, it must not be unconfirmed, retracted or invalidated.
-	tookItsPlace = `c.staff_id <> '' AND c.word = ''
+	tookItsPlace = `c.staff_id <> '' AND c.word IN ('', 'neither') AND b.version <> v.current_version
+AND (c.sheet_number = b.sheet_number OR c.standing = 'counted' OR c.version = v.current_version)
 AND NOT EXISTS (` + versionsSince + `d.version < c.version AND d.staff_id = '' AND d.word = '')
 AND (c.version = v.current_version OR (c.standing <> 'unconfirmed'
 AND NOT EXISTS (` + versionsSince + `d.confirms = c.version AND d.word IN ('retract', 'strike'))))`
@@ -62,7 +63,8 @@ const (
 	// (roll_voters, alias rv) has a disputed ballot, or a valid one that counts or is pending. An owner's waiting answer
 	// outranks a tenant's or relative's ballot, so such a ballot does not stand in its way.
 	VoterHasAnswer = `(rv.invalid_reason = 'disputed' OR EXISTS (SELECT 1 FROM ballots sb WHERE sb.motion_id = rv.motion_id
-AND sb.voter_id = rv.id AND sb.version IN (rv.current_version, rv.unconfirmed) AND sb.choice <> 'invalid'
+AND sb.voter_id = rv.id AND sb.version IN (rv.current_version, rv.unconfirmed)
+AND (sb.choice <> 'invalid' OR sb.word = 'neither')
 AND (sb.relation NOT IN ` + nonOwners + " OR " + isByNonOwner + ")))"
 	// CouldCount is an SQL subquery on a willingness poll (motions, alias m). It counts the answers that unverified
 	// residents gave by phone and that still await a clerk's decision. Answers are left out if VoterHasAnswer.
