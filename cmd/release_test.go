@@ -403,6 +403,7 @@ type removals []string
 // route or field fails the test, because it may be stored data that no longer opens.
 var removedFromAPI = removals{
 	`\S*/motions\S* \S*\.waiting\.(papers_unlogged|papers_unentered|box_unopened)`,
+	`\S*/motions\S* \S*\.registry_changes\.to_correct`,
 	`\S*/board\S* \.summary\.(bound_homes|open_willingness_votes|open_owners_votes)`,
 	`\S*/staff/projects/\w+ \.(may_stop|consents\.(willingness|scheme|survey|satisfaction))`,
 }

@@ -113,6 +113,9 @@ func (c rosterImportCommand) printReport(s *environment, r importing.Report) err
 			}
 		}
 	}
+	for _, c := range r.RollCorrections {
+		out.printLine("%s", c.Message)
+	}
 	done := "未写入"
 	if r.Applied {
 		done = "已写入"

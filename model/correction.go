@@ -24,6 +24,28 @@ type RollCorrection struct {
 	DecidedBy    string
 	DecidedAt    *time.Time
 	Answer       string `gorm:"serializer:encrypted" vault:"roll_correction.answer"` // why the correction was refused
+
+	// IsAutomatic is true if the server proposed the correction. ProposedBy is then whoever changed the registry.
+	IsAutomatic bool
+	// Differences is set for an automatic correction, and for any that was refused with a reason for the result to print.
+	Differences []RollDifference `gorm:"serializer:json"`
+}
+
+// IsReplaced reports whether the server dropped an automatic proposal, because the registry or the roll changed again.
+func (c *RollCorrection) IsReplaced() bool {
+	return c.IsAutomatic && c.Status == CorrectionRefused && c.DecidedBy == ""
+}
+
+// IsRefusedByOther reports whether the correction was refused by an account other than its proposer's.
+func (c *RollCorrection) IsRefusedByOther() bool {
+	return c.Status == CorrectionRefused && c.DecidedBy != "" && c.DecidedBy != c.ProposedBy
+}
+
+// RollDifference is one respect in which a home's entry on a published roll differs from the registry.
+type RollDifference struct {
+	PropertyID string
+	Kind       ChangeKind
+	Value      string // identifies what the registry says, such as the area
 }
 
 // CorrectionStatus is the status of a voter roll correction.

@@ -39,7 +39,7 @@ type QuestionedOwner struct {
 // RollBasis records the answers with which a voter roll was published.
 type RollBasis struct {
 	MotionID   string `gorm:"primaryKey"`
-	LastAnswer int    // the Number of the estate's latest answer; a roll correction ignores later ones
+	LastAnswer int    // the Number of the estate's latest answer at that time
 	Joined     int    // homes that count together with others because of answers
 	LeftOut    int    // homes that answers declared common rooms
 }

@@ -50,6 +50,7 @@ func (s *Server) setHooks() {
 		OwnerBound:     s.Funds.NotifyNewOwner,
 		RequestChanged: s.Waiting.FollowRequest,
 		NumbersChanged: s.Bindings.MatchAgain,
+		HomesChanged:   s.Voting.FollowRegistry,
 	}
 	s.SMS.Hooks = sms.Hooks{ReadConfig: s.Texting.ReadConfig, Check: s.Texting.CheckBeforeSending}
 	s.Surveys.Hooks = surveys.Hooks{

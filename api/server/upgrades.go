@@ -43,6 +43,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 21, Name: "mark the remarks of recent surveys as unread", Run: s.Surveys.BackfillUnread},
 		{Number: 22, Name: "give drafts their working days for counting", Run: s.Voting.BackfillCountingDays},
 		{Number: 23, Name: "mark running surveys as printed", Run: s.Surveys.BackfillCounting},
+		{Number: 24, Name: "propose the corrections of running votes' rolls", Run: s.Voting.Roll.BackfillProposals},
 	}}
 }
 

@@ -2252,7 +2252,9 @@ CREATE TABLE roll_corrections (
   proposed_at DATETIME(3) NOT NULL,
   decided_by VARCHAR(26) NOT NULL,
   decided_at DATETIME(3) NULL,
-  answer VARCHAR(3000) NOT NULL
+  answer VARCHAR(3000) NOT NULL,
+  is_automatic BOOLEAN NOT NULL DEFAULT FALSE,
+  differences MEDIUMTEXT NULL
 );
 CREATE INDEX roll_corrections_motion ON roll_corrections (motion_id, number);
 
@@ -2866,7 +2868,9 @@ CREATE TABLE surveys (
   ticks TEXT,
   by_door BOOLEAN NOT NULL DEFAULT FALSE,
   anonymous_yes_counts BOOLEAN NOT NULL DEFAULT FALSE,
-  earlier_papers INT NOT NULL DEFAULT 0
+  earlier_papers INT NOT NULL DEFAULT 0,
+  has_papers BOOLEAN NOT NULL DEFAULT FALSE,
+  rate_needs_phones BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX surveys_area ON surveys (area_code, created_at);
 CREATE INDEX surveys_audience ON surveys (audience_type, audience_id);

@@ -27,6 +27,7 @@ func (r *Result) toExplain() []annotatedHomes {
 	all := []annotatedHomes{
 		{"名册中信息不完整的房屋", "，均计入名册", r.Incomplete},
 		{"发布前经两人核实注销的房屋", "，不计入名册", r.Retired},
+		{"截止后才补入名册、未能参加的房屋", "，均计入名册", r.JoinedLate},
 		{"纸质与线上意见不一致、未经本人确认的", "，以线上意见计票", r.Conflicts},
 		{"几份纸质意见不一致、经业主本人确认的", "，以其确认的一份计票", r.Sheets.ByOwner},
 		{"几份纸质意见不一致、经另一名工作人员对照原件确认先后的", "，以在后的一份计票", r.Sheets.ByStaff},
@@ -85,19 +86,31 @@ func (a *announcement) writeAnnotatedHomes(e annotatedHomes) {
 	}
 }
 
-// drawCorrections draws the corrections made to the voter roll after its publication (名册更正), and whether they changed
-// the outcome.
+// drawCorrections draws the corrections made to the voter roll after its publication (名册更正), whether they changed the
+// outcome, and the corrections that were refused.
 func (a *announcement) drawCorrections() {
-	if len(a.r.Corrections) == 0 {
-		return
+	if len(a.r.Corrections) > 0 {
+		a.drawHeading("名册更正")
+		a.drawTable(tabulateCorrections(a.r.Corrections, "更正内容", "理由"))
+		a.drawPlain("更正的影响：" + a.r.correctionEffect() + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
 	}
-	a.drawHeading("名册更正")
-	t := table{columns: []column{{"序号", 1, centred}, {"时间", 3, centred}, {"更正内容", 6, flushLeft}, {"理由", 4, flushLeft}}}
-	for i, c := range a.r.Corrections {
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(c.At), strings.Join(c.Changes, "；"), c.Reason})
+	if len(a.r.RefusedCorrections) > 0 {
+		a.drawHeading("经复核未予更正的名册差异")
+		a.drawTable(tabulateCorrections(a.r.RefusedCorrections, "提出的更正", "不更正的理由"))
 	}
-	a.drawTable(t)
-	a.drawPlain("更正的影响：" + a.r.correctionEffect() + "每次更正由一人提出、另一人确认，更正前后的名册均在证据包中。")
+}
+
+// changesInRow limits the homes in one row of a table of corrections, because a row must fit on a page.
+const changesInRow = 20
+
+func tabulateCorrections(corrections []Correction, changes, reason string) table {
+	t := table{columns: []column{{"序号", 1, centred}, {"时间", 3, centred}, {changes, 6, flushLeft}, {reason, 4, flushLeft}}}
+	for i, c := range corrections {
+		for some := range slices.Chunk(c.Changes, changesInRow) {
+			t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(c.At), strings.Join(some, "；"), c.Reason})
+		}
+	}
+	return t
 }
 
 // correctionEffect returns a sentence on what a vote's outcome would have been without the corrections to its voter

@@ -155,6 +155,9 @@ type Result struct {
 	Corrections []Correction // corrections of the published voter roll, in order
 	Uncorrected Outcome      // the outcome under the voter roll as first published
 
+	RefusedCorrections []Correction // proposed corrections that were not made, each with the reason for refusing it
+	JoinedLate         []string     // homes that joined the voter roll after voting had closed, and have no ballot
+
 	Intake []PaperReceipt // the log of paper ballots received (收票登记)
 	// Papers says how many paper ballots were received and how many were counted. It is nil for old results that became
 	// final (封存) without these numbers.

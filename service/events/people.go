@@ -114,7 +114,7 @@ func (s *Services) saleEvent() endings.Event {
 			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
-			s.Voting.FollowSale(), lifts.DescribeUnchangedSignatures,
+			voting.DescribeSale, s.Registry.FollowSaleRevert(), lifts.DescribeUnchangedSignatures,
 			collection.EndDeclines(), funds.EndDeclineNotes, s.Collections.HandOverAmounts(), s.Funds.PassOnShares(),
 			s.Funds.LapseIntentions(),
 			s.Doubts.DescribeRaised(),

@@ -74,8 +74,8 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 		Prepare:       checkInOrder(p.PrepareHomeRetirement, s.Funds.CheckNoMoney, lifts.CheckNothingSigned),
 		PrepareRevert: p.PrepareHomeRestoration,
 		Consequences: []endings.Consequence{
-			places.RetireHomes(), roll.DescribeRetirement(), lifts.DescribeOutdatedPlans(), s.Funds.WithdrawPledgesOfPlace(),
-			collection.LeaveOutRetiredHomes(),
+			places.RetireHomes(), s.Registry.FollowHomesInRecord(), lifts.DescribeOutdatedPlans(),
+			s.Funds.WithdrawPledgesOfPlace(), collection.LeaveOutRetiredHomes(),
 		},
 		Unaffected: map[string]string{
 			"history stays": homeHistory,
@@ -124,6 +124,7 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 		PrepareRevert: func(r *endings.Run) error { return p.PrepareRenumberingRevert(r, level) },
 		Consequences: slices.Concat([]endings.Consequence{
 			s.Voting.Roll.FreezeLabels(), places.Renumber(), roll.DescribeRenumbering(), funds.FollowHomeLabels(),
+			s.Registry.FollowHomesInRecord(),
 		}, s.labelConsequences(), more),
 		Unaffected: map[string]string{
 			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,

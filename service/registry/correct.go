@@ -46,8 +46,7 @@ type OwnerCorrection struct {
 }
 
 // Correct completes or corrects a home's record (补正) and stores the reason in its history. It flags the record as
-// incomplete if it lacks a floor area or an owner, or has an invalid ID number, and clears that flag otherwise. Frozen
-// voter rolls are not changed.
+// incomplete if it lacks a floor area or an owner, or has an invalid ID number, and clears that flag otherwise.
 func (s *Service) Correct(ctx context.Context, caller model.Caller, id string, c Correction) (HomeRecord, error) {
 	if _, err := s.runCorrection(ctx, caller, id, c, false); err != nil {
 		return HomeRecord{}, err
@@ -123,6 +122,15 @@ func (s *Service) StoreChange(ctx context.Context, tx *gorm.DB, caller model.Cal
 	sentences := slices.Concat(ofSale, ofPhones)
 	if err := saveRevision(tx, r); err != nil {
 		return nil, err
+	}
+	if r.concernsRolls() {
+		proposals, err := s.FollowHomes(ctx, tx, caller, r.Property.EstateID)
+		if err != nil {
+			return nil, err
+		}
+		for _, p := range proposals {
+			sentences = append(sentences, p.Message)
+		}
 	}
 	if r.transfer != nil {
 		return sentences, s.AuditHome(ctx, tx, caller, model.EditRegistry, &r.Property, "transfer", reasonInHistory)

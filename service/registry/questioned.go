@@ -19,6 +19,10 @@ var ErrOwnerQuestioned = fault.New(fault.Conflict, "owner_questioned",
 // IsQuestioned is the SQL condition that a list calls the owner o a tenant or relative, and no clerk has confirmed her.
 const IsQuestioned = "EXISTS (SELECT 1 FROM questioned_owners q WHERE q.owner_id = o.id AND q.is_confirmed = 0)"
 
+// IsFormerTenant is the SQL condition that a former owner t (see OwnerLinks) was removed while a list called her a tenant.
+const IsFormerTenant = `(t.former = 1 AND EXISTS (
+SELECT 1 FROM questioned_owners q WHERE q.owner_id = t.owner_id AND q.is_confirmed = 0))`
+
 // IsOwnerQuestioned reports whether IsQuestioned holds for the owner with the given id.
 func IsOwnerQuestioned(db *gorm.DB, ownerID string) (bool, error) {
 	const query = "SELECT COUNT(*) > 0 FROM owners o WHERE o.id = ? AND " + IsQuestioned

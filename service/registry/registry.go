@@ -50,6 +50,9 @@ type Hooks struct {
 	// numbers to check (see ListChangedNumbers). It approves the pending requests to link an account to a home (绑定)
 	// that one of these numbers now confirms and that need no clerk. It returns the ids of those homes.
 	NumbersChanged func(ctx context.Context, tx *gorm.DB, caller model.Caller, phones []string) ([]string, error)
+	// HomesChanged is a hook that runs after a transaction has stored a change from which a voter roll could differ. It
+	// returns the corrections that this causes in running votes.
+	HomesChanged func(ctx context.Context, tx *gorm.DB, change HomesChange) ([]RollProposal, error)
 }
 
 // The vault field names under which personal data is encrypted and indexed by HMAC.

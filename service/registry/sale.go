@@ -149,7 +149,7 @@ AND status = 'active' ORDER BY id`, sold, d.Owners).Scan(&d.Representations).Err
 // SQL that removes the sellers of a home from the owners table. A seller who is on a vote's voter roll (表决名册), or is
 // the heir of somebody who is, is first copied to former_owners, and so keeps the right to take part in that vote.
 // While a vote is running, any other seller is copied too: its roll may name nobody for the home, and a buyer who sells
-// on must still be recognised as one.
+// on must still be recognised as one. The same holds for a home that a proposed correction would add to the roll.
 const (
 	forgetFormer       = "DELETE FROM former_owners WHERE owner_id IN ?"
 	insertFormerOwners = `INSERT INTO former_owners (owner_id, resident_id, property_id, name, proof, lost_at)
@@ -160,7 +160,10 @@ AND b.relation = 'owner' AND (b.representation_id = '' OR b.until_at IS NULL AND
 WHERE o.id IN ? AND (
   EXISTS (SELECT 1 FROM roll_properties p LEFT JOIN motions m ON m.id = p.motion_id WHERE p.property_id = o.property_id
   AND (INSTR(p.owner_ids, o.id) > 0 OR m.stage = 'published'))
-  OR EXISTS (SELECT 1 FROM former_owners h WHERE h.property_id = o.property_id AND INSTR(h.heir_ids, o.id) > 0))
+  OR EXISTS (SELECT 1 FROM former_owners h WHERE h.property_id = o.property_id AND INSTR(h.heir_ids, o.id) > 0)
+  OR EXISTS (SELECT 1 FROM motions m CROSS JOIN roll_corrections c ON c.motion_id = m.id
+  WHERE m.estate_id = o.home_estate_id AND m.stage = 'published' AND c.status = 'proposed'
+  AND INSTR(c.changes, o.property_id) > 0))
 GROUP BY o.id, b.resident_id, o.property_id, o.name`
 	addHeirs = `UPDATE former_owners SET heir_ids = CONCAT(heir_ids, ?)
 WHERE property_id = ? AND (owner_id = ? OR INSTR(heir_ids, ?) > 0)`

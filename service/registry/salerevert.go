@@ -3,11 +3,13 @@ package registry
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/endings"
@@ -30,6 +32,31 @@ func (s *Service) RevertSales(ctx context.Context, tx *gorm.DB, caller model.Cal
 		}
 	}
 	return nil
+}
+
+// RevertOwnerChange reverts the change of owners that an entry of a home's history recorded. It reports false, and
+// changes nothing, if later work depends on that change.
+func (s *Service) RevertOwnerChange(ctx context.Context, tx *gorm.DB, caller model.Caller, estateID, changeID,
+	reason string) (bool, error) {
+	runs, err := s.Endings.ListApplied(tx, []string{estateID}, KindSale)
+	if err != nil {
+		return false, err
+	}
+	for _, r := range runs {
+		var sales []homeSale
+		if err := r.ReadInput(&sales); err != nil {
+			return false, err
+		}
+		if sales[0].ChangeID != changeID {
+			continue
+		}
+		_, err := s.Endings.RevertIn(ctx, tx, caller, r.ID, reason)
+		if refusal, isRefused := errors.AsType[*fault.Error](err); isRefused && refusal.Code == "ending_built_on" {
+			return false, nil
+		}
+		return err == nil, err
+	}
+	return false, nil
 }
 
 // RestoreOwners stores the earlier owners of homes when a sale or an import is reverted. The caller must have locked

@@ -154,8 +154,16 @@ func (s *Service) sealedResult(ctx context.Context, id string) (document.Result,
 }
 
 // addCorrections adds to r the corrections made to the published voter roll, and the outcome that the vote would have
-// had without them.
+// had without them. It also adds those that were refused.
 func (s *Service) addCorrections(db *gorm.DB, m *model.Motion, sealed evidence.Sealed, r *document.Result) error {
+	refused, err := roll.RefusedIn(db, m.ID)
+	if err != nil {
+		return err
+	}
+	for _, c := range refused {
+		r.RefusedCorrections = append(r.RefusedCorrections,
+			document.Correction{At: *c.DecidedAt, Reason: c.Answer, Changes: slicex.Map(c.Changes, changeWords)})
+	}
 	if sealed.Corrected == nil {
 		return nil
 	}
@@ -169,7 +177,8 @@ func (s *Service) addCorrections(db *gorm.DB, m *model.Motion, sealed evidence.S
 		r.Corrections = append(r.Corrections, line)
 	}
 	r.Uncorrected = document.Outcome(sealed.Corrected.Uncorrected)
-	return nil
+	r.JoinedLate, err = roll.ListLateHomes(db, m, applied)
+	return err
 }
 
 func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Result) error {

@@ -10,7 +10,6 @@ import (
 	"gongdi/service/voting/assembly"
 	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
-	"gongdi/service/voting/roll"
 )
 
 // SealWarning is a warning shown before a vote's result is finalised (封存), with the homes concerned. Unlike an open
@@ -25,7 +24,7 @@ type SealWarning struct {
 // binding, is warned of gaps in its receipt log, scans, spot checks and delivery.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []SealWarning, _ error) {
 	checks := []func(context.Context, *model.Motion) ([]SealWarning, error){
-		s.checkPollDoubts, s.checkBallots, s.checkProxies, s.checkReceiptLog, s.checkRestoredHomes, s.checkStaffPapers,
+		s.checkPollDoubts, s.checkBallots, s.checkProxies, s.checkReceiptLog, s.checkStaffPapers,
 		s.checkLateNumbers, s.WarnOfUndelivered,
 	}
 	for _, check := range checks {
@@ -134,12 +133,6 @@ func (s *Service) checkReceiptLog(ctx context.Context, m *model.Motion) ([]SealW
 	}
 	return warnOfHomes("papers_above_log",
 		"计入的纸质票比收票登记的份数多，其中 %d 处房屋的票在截止后录入，请核对是否在截止前收到", homes), nil
-}
-
-func (s *Service) checkRestoredHomes(ctx context.Context, m *model.Motion) ([]SealWarning, error) {
-	homes, err := roll.ListRestoredHomes(s.DB.Read(ctx), m)
-	return warnOfHomes("homes_restored",
-		"%d 户在发布后撤回注销或改变用途，不在本次名册内，未计入总数。应当列入的，请先更正名册", homes), err
 }
 
 func (s *Service) checkStaffPapers(ctx context.Context, m *model.Motion) ([]SealWarning, error) {

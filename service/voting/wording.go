@@ -6,6 +6,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/service/evidence"
+	"gongdi/service/voting/roll"
 )
 
 const correctionsAsStored = `SELECT reason, changes, digest_after FROM roll_corrections
@@ -25,6 +26,16 @@ func (s *Service) digestWording(tx *gorm.DB, motionID string) (string, error) {
 	}
 	for _, c := range corrections {
 		texts = append(texts, c.Reason, c.Changes, c.DigestAfter)
+	}
+	refused, err := roll.RefusedIn(tx, motionID)
+	if err != nil {
+		return "", err
+	}
+	for _, c := range refused {
+		texts = append(texts, c.Answer)
+		for _, change := range c.Changes {
+			texts = append(texts, change.PropertyID, change.Label)
+		}
 	}
 	return evidence.WordingDigest(texts), nil
 }

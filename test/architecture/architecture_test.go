@@ -287,7 +287,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 		"a pledge stands by the share of its lift plan; lists name who pays and who has booked; transfers cite old doors; finished works await their expenses"},
 	{"service/support/messages", "bindings complaints lift_plans motions notices staff surveys wechat_accounts",
 		"a message finds the accounts of a desk and residents' phones, and belongs to the street of what it is about"},
-	{"service/registry", "endings motions residents roll_properties waiting_answers",
+	{"service/registry", "endings motions residents roll_corrections roll_properties waiting_answers",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +
 			"a binding says whether it has waiting answers"},
 	{"service/surveys", "waiting_answers", "the list of doors marks a home whose answer waits; a remark has its author"},

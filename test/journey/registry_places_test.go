@@ -107,9 +107,9 @@ func TestPlacesStayWithTheirGridWorkerDuringAVote(t *testing.T) {
 			f.renumber("/buildings/"+swap[0], "label", swap[1])
 		}
 		f.Do("PATCH", f.clerk, staffHomes+home, map[string]any{"area_m2": 99, "reason": "产权证"}).Want(200)
-		f.get("/motions/" + motion).Has("更正为 99")
+		f.wantMatters(motion, "correction_waiting 1")
 		f.correctRoll(motion, home)
-		f.expect("left to correct", len(f.get("/motions/"+motion).Items("registry_changes", "to_correct")), 0)
+		f.wantMatters(motion)
 		f.Get(grid, "/api/v1/staff/todo").Has(`"building":"1栋"`)
 		for id, label := range map[string]string{motion: "1栋", f.put(placesEstate, nil): "2栋"} {
 			doors := f.Get(grid, staffMotion(id)+"/voters").Want(200)
@@ -126,7 +126,7 @@ func TestPlacesRetiredLeaveLaterWork(t *testing.T) {
 	eachWithPlaces(t, func(t *testing.T, f *placesFixture) {
 		id := f.find("1-1-5011")
 		home, owner, running := "/properties/"+id, f.bind("owner", id, "owner"), f.put(placesEstate, nil)
-		f.post(home + "/retire?dry_run=true").Has("业主仍可投票")
+		f.post(home + "/retire?dry_run=true").Has("提出名册更正（1 户）")
 		ending := "/endings/" + f.post(home+"/retire").Want(200).Text("id")
 		f.post(ending+"/confirm").Code(403, "own_ending")
 		f.expect("before the second person", f.find("5011"), id)
@@ -147,7 +147,7 @@ func TestPlacesRetiredLeaveLaterWork(t *testing.T) {
 
 		voter := f.Get(owner, "/api/v1/motions/"+running).Text("my_ballots", 0, "voter_id")
 		f.Put(owner, "/api/v1/motions/"+running+"/ballots/"+voter, map[string]any{"choice": "agree"}).Want(200)
-		f.get("/motions/" + running).Has("已注销，本次表决仍计入")
+		f.wantMatters(running, "correction_waiting 1")
 		f.correctRoll(running, id)
 		f.expect("corrected roll", len(f.voters(running)), 7)
 

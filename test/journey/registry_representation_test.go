@@ -158,7 +158,8 @@ func TestAPublishedRollIsCorrectedOverHTTP(t *testing.T) {
 		late := propose(home).Want(201).Text("id")
 		s.Do("PATCH", s.clerk, "/api/v1/staff/properties/"+home, map[string]any{"area_m2": 101, "reason": "再改"}).Want(200)
 		s.Post(colleague, all+"/"+late+"/apply", nil).Code(409, "correction_outdated")
-		s.Post(colleague, all+"/"+late+"/refuse", map[string]any{"reason": "重新提出"}).Want(200)
+		s.Post(colleague, all+"/"+late+"/refuse", map[string]any{"reason": "重新提出"}).Code(409, "correction_outdated")
+		s.wantProposals(motion, "area")
 		for _, name := range []string{"notice.pdf", "authorisation.pdf"} {
 			if got := s.Get(s.clerk, "/api/v1/staff/motions/"+motion+"/"+name).Want(200); string(got.Raw[:4]) != "%PDF" {
 				t.Errorf("%s is no PDF", name)

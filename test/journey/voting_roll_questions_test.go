@@ -134,7 +134,12 @@ func TestAnOwnersVoteWaitsForTheAnswersOfItsRollAndPrintsThem(t *testing.T) {
 		w.answerRoll("same_owner", false, 0, 1).Want(200)
 		w.answerRoll("common_room", false, 4).Want(200)
 		w.wantRoll(5, "same_owner 301 401")
-		w.correctRoll(vote, 1)
+		w.second = w.Staff("street", apitest.Street)
+		for _, proposal := range w.wantProposals(vote, "move", "add") {
+			w.Post(w.second, proposal+"/refuse", object{"reason": "原来的确认无误"}).Want(200)
+		}
+		w.setArea(w.clerk, 1, 71)
+		w.applyProposals(vote, "area")
 		if n := len(w.voters(vote)); n != 3 {
 			t.Errorf("the published vote has %d heads", n)
 		}
@@ -171,8 +176,9 @@ func TestAVoteOfAnEarlierReleaseKeepsItsHeadsThroughACorrection(t *testing.T) {
 		w, _ := importNames(h, "金试县粮食局", "金试县供销合作社", "周试兰")
 		vote := w.openVote()
 		// As 0.7.0 left it: two heads of one organisation, and no basis.
-		w.correct(1, "", object{"id": w.owner(1), "name": "金试县粮食局"})
 		w.exec("DELETE FROM roll_bases")
+		w.correct(1, "", object{"id": w.owner(1), "name": "金试县粮食局"})
+		w.wantProposals(vote)
 		w.correctRoll(vote, 1)
 		if n := len(w.voters(vote)); n != 3 {
 			t.Errorf("the running vote has %d heads", n)

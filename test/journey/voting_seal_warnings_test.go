@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"gongdi/api/apitest"
-	"gongdi/model"
 )
 
 func TestTheSealWarnsOfMissingPapersAndScans(t *testing.T) {
@@ -24,21 +23,6 @@ func TestTheSealWarnsOfMissingPapersAndScans(t *testing.T) {
 		d.wantWarning("papers_without_scan", "1栋101", "1栋103")
 		d.Post(d.clerk, d.ballotPath(0)+"/retraction", object{"reason": "录错"}).Want(200)
 		d.wantWarning("papers_without_scan", "1栋103")
-	})
-}
-
-func TestTheSealWarnsOfARestoredHome(t *testing.T) {
-	t.Parallel()
-	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		d := openSMSDesk(t, h, "", "")
-		d.sealVote()
-		f := &placesFixture{street: d.street, second: h.Staff(model.RoleStreet, apitest.Street)}
-		_, home := homeOf(d.roll[1])
-		ending := f.retire("/properties/" + home)
-		d.publishWith(nil)
-		d.wantWarning("homes_restored")
-		f.revert(ending)
-		d.wantWarning("homes_restored", "1栋102")
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/registry/rollquestion"
 	"gongdi/service/voting/roll"
 )
 
@@ -20,7 +21,7 @@ func (h *handlers) registerCorrections(a *api.API) {
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/apply", tag,
 		"apply a roll correction that somebody else proposed", model.ConductMotions)), h.applyCorrection)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/refuse", tag,
-		"refuse or withdraw a roll correction, with a reason", model.ConductMotions)), h.refuseCorrection)
+		"refuse a roll correction with a reason that the result prints, or withdraw one proposed by hand", model.ConductMotions)), h.refuseCorrection)
 	api.Handle(a, h.onCorrection(staff.GetRoute("/motions/{id}/roll-corrections/{correction_id}/files/{file_id}", tag,
 		"a file attached to a roll correction", model.ConductMotions)), h.correctionPaper)
 }
@@ -55,8 +56,12 @@ type rollCorrectionBody struct {
 	Files        []string               `json:"file_ids"`
 	Answer       string                 `json:"answer,omitempty"`
 	ProposedAt   time.Time              `json:"proposed_at"`
-	Own          bool                   `json:"own" doc:"true if the caller proposed the correction, and so can withdraw it but not apply it"`
+	Own          bool                   `json:"own" doc:"true if the caller proposed the correction, and so cannot apply it"`
 	DecidedAt    *time.Time             `json:"decided_at,omitempty"`
+
+	Automatic bool                        `json:"automatic" doc:"true if the server proposed the correction in the name of whoever changed the registry. She cannot refuse it, and withdraws it by undoing her change"`
+	Blocked   string                      `json:"blocked,omitempty" doc:"the reason why an automatic proposal cannot be applied yet"`
+	Questions []rollquestion.RollQuestion `json:"questions,omitempty" doc:"the questions of the roll that must be answered before an automatic proposal is applied"`
 }
 
 func correctionOf(caller model.Caller, c roll.CorrectionView) rollCorrectionBody {
@@ -64,6 +69,13 @@ func correctionOf(caller model.Caller, c roll.CorrectionView) rollCorrectionBody
 		ID: c.ID, Number: c.Number, Status: c.Status, Reason: c.Reason,
 		DigestBefore: c.DigestBefore, DigestAfter: c.DigestAfter, Files: c.Files, Answer: c.Answer,
 		ProposedAt: c.ProposedAt, DecidedAt: c.DecidedAt, Own: c.ProposedBy == caller.ID,
+		Automatic: c.IsAutomatic, Questions: c.Questions,
+	}
+	if c.IsAutomatic && c.Status == model.CorrectionProposed {
+		body.LostBallots = &c.LostBallots
+	}
+	if c.Obstacle != nil {
+		body.Blocked = c.Obstacle.Detail
 	}
 	for _, change := range c.Changes {
 		body.Changes = append(body.Changes, homeChangeBody{

@@ -267,7 +267,7 @@ func (h *handlers) showMotion(ctx context.Context, m *model.Motion, _ *api.IDPat
 		return nil, err
 	}
 	if api.Caller(ctx).May(model.ReadRegistry) {
-		if body.Registry, err = h.Voting.Roll.CompareWithRegistry(ctx, m); err != nil {
+		if body.Registry, err = h.Voting.Roll.ListDifferences(ctx, m); err != nil {
 			return nil, err
 		}
 	}

@@ -70,7 +70,7 @@ func (h *handlers) addSealState(ctx context.Context, m *model.Motion, body *Moti
 
 type sealPreflightBody struct {
 	OpenMatters []openMatterBody     `json:"open_matters" doc:"the open matters; the vote cannot be sealed until there are none"`
-	Warnings    []voting.SealWarning `json:"warnings" doc:"the warnings, which do not block the seal. Codes include paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, homes_restored, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, numbers_entered_later, and in a poll denial_open and doubt_open"`
+	Warnings    []voting.SealWarning `json:"warnings" doc:"the warnings, which do not block the seal. Codes include paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, numbers_entered_later, and in a poll denial_open and doubt_open"`
 
 	Own *ballot.OwnTotals `json:"own_papers,omitempty" doc:"for a yes/no willingness poll after voting closes: the totals of the papers that the caller entered, excluding accepted phone answers"`
 }

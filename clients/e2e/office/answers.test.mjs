@@ -56,16 +56,10 @@ test('a resident asks for a correction and reads what came of it', async () => {
   await page.getByText('改好了').waitFor()
 })
 
-test('a home of a published roll is corrected by one person and checked by another', async () => {
+test('a home of a published roll follows the registry when another person has checked it', async () => {
   const { version } = await call(token, 'GET', '/properties/' + home.id)
   await call(token, 'PATCH', '/properties/' + home.id, { area_m2: 99.99, area_source: 'registry', version, reason: '不动产权证' })
   const street = await at('street', '/motions/' + vote.id)
-  await street.click('提出更正')
-  await street.dialog.getByLabel('门牌', { exact: true }).fill(home.label)
-  await street.dialog.getByLabel('门牌', { exact: true }).press('Tab')
-  await street.dialog.getByLabel(/^哪一户/).locator('option:not([disabled])').first().waitFor({ state: 'attached' })
-  await street.dialog.getByLabel(/^更正原因/).fill('不动产权证登记的面积不同')
-  await street.dialog.getByRole('button', { name: '提出' }).click()
   await street.page.getByText(/→ .*99\.99/).waitFor()
   const community = await at('community', '/motions/' + vote.id)
   await community.click('复核无误，更正')

@@ -73,12 +73,9 @@ test('a running vote and a lift plan point out what has changed', async () => {
   await inspect(page, 'places-retired')
 
   await at('street', '/motions/' + motion.id)
-  await page.getByText('本次表决仍按原面积').waitFor()
+  await page.getByText('房屋登记更正了面积').waitFor()
+  await page.getByText(/1栋1单元102\s+移出名册/).waitFor()
   await inspect(page, 'places-vote')
-  await click('更正这一户：1栋1单元102')
-  await fill(dialog, { 更正原因: '重复登记', 证明材料: PICTURE })
-  await send('提出')
-  await page.getByText('请同事登录复核').waitFor()
   assert.equal(await page.getByRole('button', { name: '复核无误，更正' }).count(), 0)
 
   await at('street', '/lifts/' + units[0].id)

@@ -73,7 +73,7 @@ test('a bound seller votes from her home screen, and is told when a correction r
   await choose(page, '更多', '提前出结果')
   await dialog.getByText('现在还不能出结果').waitFor()
   await inspect(page, 'sold-seal')
-  await dialog.getByRole('link', { name: '查看或撤回' }).click()
+  await dialog.getByRole('link', { name: '查看更正' }).click()
   await click('撤回')
   await fill(dialog, { 原因: '材料传错了' })
   await send('撤回')

@@ -46,7 +46,6 @@ var remedies = map[string]remedy{
 	"candidate_in_doubt": {ResolveDoubts, "去核实", "/doubts", false},
 	"answers_waiting":    {ResolveDoubts, "去核对", waitingAnswersOf, false},
 	"correction_waiting": {ResolveDoubts, "去复核", "", false},
-	"homes_restored":     {ResolveDoubts, "更正名册", "", false},
 
 	"paper_no_longer_late": {EnterPapers, "重新录入", toTyping, false},
 }

@@ -30,7 +30,7 @@ type NewHome struct {
 }
 
 // AddHome adds one home to an estate, with its building and stairwell if they are new. The address is normalised as in
-// an import, so that a later import matches the home. Frozen voter rolls do not change.
+// an import, so that a later import matches the home.
 func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID string, n NewHome) (registry.HomeRecord,
 	error) {
 	reason, err := registry.CheckReason(n.Reason)
@@ -59,6 +59,9 @@ func (s *Service) AddHome(ctx context.Context, caller model.Caller, estateID str
 		}
 		r.Entry.StaffID, r.Entry.Reason = caller.ID, "新增房屋："+reason
 		if err := insertHome(tx, r); err != nil {
+			return "", err
+		}
+		if _, err := s.FollowHomes(ctx, tx, caller, estateID); err != nil {
 			return "", err
 		}
 		return p.ID, s.AuditHome(ctx, tx, caller, model.EditRegistry, &p, "add", reason)
@@ -149,6 +152,9 @@ func (s *Service) RemoveHome(ctx context.Context, caller model.Caller, id, reaso
 			return ErrPropertyInUse
 		}
 		if _, err := (removal{s, tx, ErrPropertyInUse}).deleteHomes("id", id, "owners", "property_changes"); err != nil {
+			return err
+		}
+		if _, err := s.FollowHomes(ctx, tx, caller, p.EstateID); err != nil {
 			return err
 		}
 		return s.AuditHome(ctx, tx, caller, model.EditRegistry, p, "drop", p.Label+"："+reason)

@@ -61,8 +61,7 @@ const importAttempts = 4
 // column is unclear, ErrRosterReplaces if the list seems to belong to another estate, and ErrRosterHasErrors if rows
 // are faulty and AcceptValid is not set. A dry run puts these problems into its report instead.
 //
-// Normally, importing the same list again changes nothing, and stored homes that the list lacks are kept. Frozen voter
-// rolls are copies and do not change.
+// Normally, importing the same list again changes nothing, and stored homes that the list lacks are kept.
 func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
 	o ImportOptions) (Report, error) {
 	if err := s.placeList(ctx, caller, &o); err != nil {
@@ -86,6 +85,9 @@ func (s *Service) ImportRoster(ctx context.Context, caller model.Caller, src io.
 	}
 	if o.DryRun || len(p.report.Errors) > 0 && !o.AcceptValid {
 		report, err := s.runDryRun(ctx, caller, p, o)
+		if err == nil && o.DryRun {
+			report.RollCorrections, err = s.previewCorrections(ctx, caller, p, o, report)
+		}
 		if err != nil || !o.DryRun || !o.Keep {
 			return report, err
 		}
@@ -155,6 +157,9 @@ func (s *Service) storeList(ctx context.Context, caller model.Caller, p *parsedL
 			return err
 		}
 		e.report.Verified = len(verified)
+		if e.report.RollCorrections, err = e.followEstates(listChangedEstates(e.report)); err != nil {
+			return err
+		}
 		err = e.insertImport()
 		report = e.report
 		return err

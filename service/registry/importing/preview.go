@@ -50,16 +50,16 @@ const homesListed = 2000
 func (s *estateImport) listHome(kind, id, label string, stored, listed registry.HomeState) {
 	if s.listed[kind]++; kind == HomeKept || s.listed[kind] <= homesListed {
 		s.homes = append(s.homes, HomeChange{Kind: kind, PropertyID: id, Label: label,
-			Differences: compareStates(stored, listed), Consequences: s.describeSale(stored, listed)})
+			Differences: compareStates(stored, listed), Consequences: s.describeSale(id, stored, listed)})
 	}
 }
 
 // describeSale returns sentences that tell the clerk what follows when the import removes owners from a home, as after
-// a sale or an inheritance. It returns nil if no owner is removed.
-func (s *estateImport) describeSale(stored, listed registry.HomeState) []string {
+// a sale or an inheritance. It returns nil if no owner is removed, or if the list calls her a tenant.
+func (s *estateImport) describeSale(homeID string, stored, listed registry.HomeState) []string {
 	sellers := registry.RemovedOwners(stored, listed)
 	switch {
-	case len(sellers) == 0:
+	case len(sellers) == 0, slices.ContainsFunc(s.report.NonOwners, func(n NonOwner) bool { return n.PropertyID == homeID }):
 		return nil
 	case slices.ContainsFunc(sellers, func(id string) bool { return s.dead[id] == "" }):
 		return []string{registry.SaleSummary}

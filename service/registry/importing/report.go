@@ -7,6 +7,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/workbook"
 	"gongdi/model/quantity"
+	"gongdi/service/registry"
 	"gongdi/service/registry/roster"
 )
 
@@ -51,6 +52,8 @@ type Summary struct {
 	Applied    bool                 `json:"applied"`
 	ExpiresAt  *time.Time           `json:"expires_at,omitempty" doc:"the time until which a dry run can be applied by its id"`
 	Verified   int                  `json:"requests_verified,omitempty" doc:"the number of pending binding requests that the list's phone numbers verified; omitted in a dry run"`
+
+	RollCorrections []registry.RollProposal `json:"roll_corrections,omitempty" doc:"the corrections that the import proposes for the rolls of running votes, one for each vote"`
 }
 
 // EstateFigures holds the statistics of one estate's non-retired homes after an import, or as a dry run predicts them.

@@ -59,6 +59,10 @@ func (s *Service) RevertImport(ctx context.Context, caller model.Caller, id, rea
 }
 
 func (r *reversal) runReversal() error {
+	estates, err := store.All[string](r.tx, "the estates of import "+r.id, estatesTouched, map[string]any{"id": r.id})
+	if err != nil {
+		return err
+	}
 	for _, step := range []func() error{
 		r.checkReversible, r.restoreHomes, r.withdrawQuestions, r.restoreRemoved, r.restoreYears, r.notifyBound,
 		r.removePlaces,
@@ -66,6 +70,9 @@ func (r *reversal) runReversal() error {
 		if err := step(); err != nil {
 			return err
 		}
+	}
+	if _, err := r.followEstates(estates); err != nil {
+		return err
 	}
 	if err := r.tx.Exec("UPDATE roster_imports SET reverted_at = ? WHERE id = ?", r.at, r.id).Error; err != nil {
 		return fmt.Errorf("mark import %s as reverted: %w", r.id, err)
@@ -88,6 +95,9 @@ AND import_id NOT IN (SELECT id FROM roster_imports WHERE reverted_at IS NOT NUL
 	countLaterDeaths = `SELECT COUNT(*) FROM deaths d JOIN owners o ON o.id = d.owner_id
 JOIN endings n ON n.id = d.ending_id WHERE n.effective_at >= @at AND ` + homesTouched
 	homesChanged = "SELECT property_id FROM roster_import_homes WHERE import_id = @id AND changed = 1"
+
+	estatesTouched = `SELECT estate_id FROM properties WHERE first_import = @id
+UNION SELECT estate_id FROM properties WHERE id IN (` + homesChanged + ") ORDER BY 1"
 )
 
 // checkReversible returns an error if the import is already reverted, or if certain later work depends on it, such as

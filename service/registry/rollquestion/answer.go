@@ -37,14 +37,14 @@ type answering struct {
 }
 
 // StoreAnswers stores answers about an estate's homes, all or none, and logs them. An answer replaces earlier ones.
-// Published votes keep their rolls. Among the answers about the same owner, a yes prevails over a no, so that one
-// request can say that some homes of a group belong together and the rest do not.
+// Among the answers about the same owner, a yes prevails over a no, so that one request can say that some homes of a
+// group belong together and the rest do not.
 func (s *Service) StoreAnswers(ctx context.Context, caller model.Caller, estateID string, answers []RollAnswer) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := s.DB.LockRows(tx, "estates", "id = ?", estateID); err != nil {
 			return err
 		}
-		e, err := ReadEstate(tx, s.Vault, estateID, AllAnswers)
+		e, err := ReadEstate(tx, s.Vault, estateID, nil)
 		if err != nil {
 			return err
 		}
@@ -59,6 +59,9 @@ func (s *Service) StoreAnswers(ctx context.Context, caller model.Caller, estateI
 					return err
 				}
 			}
+		}
+		if _, err := s.FollowHomes(ctx, tx, caller, estateID); err != nil {
+			return err
 		}
 		return r.recordAudit(estateID)
 	})

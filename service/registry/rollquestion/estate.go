@@ -22,7 +22,7 @@ import (
 // Estate holds an estate's homes, owners and answers.
 type Estate struct {
 	*heads.Grouping
-	LastAnswer int // the number of the latest answer that was read
+	LastAnswer int // the number of the latest answer
 
 	ids    []string // in door-to-door order
 	homes  map[string]*home
@@ -42,20 +42,18 @@ type owner struct {
 }
 
 const (
-	homesOfEstate = `SELECT p.id, p.label, p.room, p.property_use, p.use_printed, p.tenure FROM properties p
-WHERE p.estate_id = ? AND ` + registry.NotRetired + " ORDER BY p.sort_key, p.id"
+	homesOfEstate = `SELECT p.id, p.estate_id, p.label, p.room, p.property_use, p.use_printed, p.tenure
+FROM properties p WHERE p.estate_id = ? AND ` + registry.NotRetired + " ORDER BY p.sort_key, p.id"
 	ownersOfEstate = `SELECT o.id, o.property_id, o.kind, o.name, o.name_index, o.name_masked, o.document_index,
 o.document_tail_index, ` + registry.IsQuestioned + ` AS is_questioned FROM owners o
 JOIN properties p ON p.id = o.property_id WHERE p.estate_id = ? ORDER BY o.property_id, o.position`
 	answersOfEstate = `SELECT a.* FROM roll_answers a JOIN properties p ON p.id = a.property_id
-WHERE p.estate_id = ? AND a.number <= ? ORDER BY a.number, p.sort_key, p.id`
+WHERE p.estate_id = ? ORDER BY a.number, p.sort_key, p.id`
 )
 
-// AllAnswers makes ReadEstate read every answer.
-const AllAnswers = 1<<31 - 1
-
-// ReadEstate reads an estate's present homes and owners, with its answers up to the number lastAnswer.
-func ReadEstate(db *gorm.DB, v *vault.Vault, estateID string, lastAnswer int) (*Estate, error) {
+// ReadEstate reads an estate's homes, owners and answers. The argument past replaces the present owners of some homes,
+// by home id. It may be nil.
+func ReadEstate(db *gorm.DB, v *vault.Vault, estateID string, past map[string]registry.PastOwnership) (*Estate, error) {
 	var homes []model.Property
 	if err := db.Raw(homesOfEstate, estateID).Scan(&homes).Error; err != nil {
 		return nil, fmt.Errorf("read the homes of estate %s: %w", estateID, err)
@@ -68,8 +66,11 @@ func ReadEstate(db *gorm.DB, v *vault.Vault, estateID string, lastAnswer int) (*
 	if err := e.readOwners(db, v, estateID); err != nil {
 		return nil, err
 	}
+	if err := e.replaceOwners(v, past); err != nil {
+		return nil, err
+	}
 	var rows []model.RollAnswer
-	if err := db.Raw(answersOfEstate, estateID, lastAnswer).Scan(&rows).Error; err != nil {
+	if err := db.Raw(answersOfEstate, estateID).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the roll answers of estate %s: %w", estateID, err)
 	}
 	for _, id := range e.ids {
@@ -90,6 +91,25 @@ func (e *Estate) readOwners(db *gorm.DB, v *vault.Vault, estateID string) (err e
 		}
 		if h := e.homes[o.PropertyID]; h != nil {
 			h.owners = append(h.owners, o)
+		}
+	}
+	return nil
+}
+
+func (e *Estate) replaceOwners(v *vault.Vault, past map[string]registry.PastOwnership) error {
+	for id, ownership := range past {
+		h := e.homes[id]
+		if h == nil {
+			continue
+		}
+		h.Tenure = ownership.Tenure
+		h.owners = nil
+		for _, o := range ownership.Owners {
+			name, err := registry.DecryptOwnerName(v, &o)
+			if err != nil {
+				return err
+			}
+			h.owners = append(h.owners, owner{Owner: o, Text: name})
 		}
 	}
 	return nil

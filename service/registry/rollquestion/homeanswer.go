@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -66,8 +67,9 @@ func (r *answering) answerIsOwner(h *home, yes bool, field string) error {
 
 const moveQuestions = "UPDATE questioned_owners SET owner_id = ?, is_confirmed = 1, reopened = '' WHERE owner_id = ?"
 
-// enterOwnersAgain gives a home the owners that it had before the earlier answer. Those who return get new ids, like
-// any owner who is entered after a removal.
+// enterOwnersAgain gives a home the owners that it had before the earlier answer. It reverts their removal, so that
+// they are again the owners on the rolls of running votes. If a vote has been published without them, they get new ids,
+// like any owner who is entered after a removal.
 func (r *answering) enterOwnersAgain(h *home, earlier model.RollAnswer) error {
 	var change model.PropertyChange
 	if err := r.tx.Take(&change, "id = ?", earlier.ChangeID).Error; err != nil {
@@ -80,6 +82,18 @@ func (r *answering) enterOwnersAgain(h *home, earlier model.RollAnswer) error {
 	returning := slices.DeleteFunc(before.Owners, func(p registry.Person) bool {
 		return slices.ContainsFunc(h.owners, func(o owner) bool { return o.ID == p.ID })
 	})
+	const reason = "名册确认：是产权人"
+	row := model.RollAnswer{Kind: model.AskIsOwner, Yes: true}
+	isReverted, err := r.RevertOwnerChange(r.ctx, r.tx, r.caller, h.EstateID, change.ID, reason)
+	if err != nil {
+		return err
+	}
+	if isReverted {
+		if err := r.reviseHome(h, row, "", func(*registry.HomeState) {}); err != nil {
+			return err
+		}
+		return r.ConfirmOwners(r.tx, slicex.Map(returning, func(p registry.Person) string { return p.ID }))
+	}
 	for i := range returning {
 		id := store.NewID()
 		if err := r.tx.Exec(moveQuestions, id, returning[i].ID).Error; err != nil {
@@ -87,8 +101,7 @@ func (r *answering) enterOwnersAgain(h *home, earlier model.RollAnswer) error {
 		}
 		returning[i].ID = id
 	}
-	row := model.RollAnswer{Kind: model.AskIsOwner, Yes: true}
-	return r.reviseHome(h, row, "名册确认：是产权人", func(state *registry.HomeState) {
+	return r.reviseHome(h, row, reason, func(state *registry.HomeState) {
 		state.Owners = append(state.Owners, returning...)
 	})
 }

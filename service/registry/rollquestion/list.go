@@ -41,7 +41,7 @@ type RollQuestions struct {
 
 // ReadQuestions returns an estate's open questions and present answers.
 func (s *Service) ReadQuestions(ctx context.Context, estateID string) (RollQuestions, error) {
-	e, err := ReadEstate(s.DB.Read(ctx), s.Vault, estateID, AllAnswers)
+	e, err := ReadEstate(s.DB.Read(ctx), s.Vault, estateID, nil)
 	if err != nil {
 		return RollQuestions{}, err
 	}

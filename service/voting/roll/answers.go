@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
+	"gongdi/service/registry"
 	"gongdi/service/registry/rollquestion"
 )
 
@@ -22,17 +23,15 @@ func FindBasis(db *gorm.DB, motionID string) (*model.RollBasis, error) {
 		"SELECT * FROM roll_bases WHERE motion_id = ?", motionID)
 }
 
-// readEstate reads the motion's estate with the answers that apply to its roll: all of them for a draft, and otherwise
-// those given before publication. It returns nil for a vote that was published without any basis.
-func readEstate(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*rollquestion.Estate, error) {
-	if m.PublishedAt == nil {
-		return rollquestion.ReadEstate(tx, v, m.EstateID, rollquestion.AllAnswers)
+// readEstate reads the motion's estate with its answers. It returns nil for a vote that was published without a basis.
+func readEstate(tx *gorm.DB, v *vault.Vault, m *model.Motion,
+	past map[string]registry.PastOwnership) (*rollquestion.Estate, error) {
+	if m.PublishedAt != nil {
+		if basis, err := FindBasis(tx, m.ID); err != nil || basis == nil {
+			return nil, err
+		}
 	}
-	basis, err := FindBasis(tx, m.ID)
-	if err != nil || basis == nil {
-		return nil, err
-	}
-	return rollquestion.ReadEstate(tx, v, m.EstateID, basis.LastAnswer)
+	return rollquestion.ReadEstate(tx, v, m.EstateID, past)
 }
 
 // composeWithAnswers builds a roll from the homes in the motion's scope. In an owners' vote it groups them as the list

@@ -25,11 +25,17 @@ type correctionPlan struct {
 
 const homesOfRoll = "SELECT * FROM roll_properties WHERE motion_id = ? ORDER BY position"
 
+func readRollHomes(db *gorm.DB, motionID string) ([]model.RollProperty, error) {
+	return store.All[model.RollProperty](db, "the homes on the roll of motion "+motionID, homesOfRoll, motionID)
+}
+
+// planCorrection plans a correction that staff propose by hand. It gives the homes their present owners.
 func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (*correctionPlan, error) {
-	p := &correctionPlan{motion: m}
-	if err := tx.Raw(homesOfRoll, m.ID).Scan(&p.before).Error; err != nil {
-		return nil, fmt.Errorf("read the homes on the roll of motion %s: %w", m.ID, err)
+	before, err := readRollHomes(tx, m.ID)
+	if err != nil {
+		return nil, err
 	}
+	p := &correctionPlan{motion: m, before: before}
 	fresh, err := BuildFromRegistry(tx, s.Vault, m)
 	if err != nil {
 		return nil, err
@@ -45,13 +51,21 @@ func (s *Service) planCorrection(tx *gorm.DB, m *model.Motion, homes []string) (
 	case len(p.standing) == 0:
 		return nil, fault.InvalidField("body.property_ids", "更正后名册是空的")
 	}
-	for _, c := range p.changes {
-		if m.IsOwnersVote() && c.Voter != "" && c.AreaAfter == nil {
-			return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", slices.Index(homes, c.PropertyID)),
-				"面积不明的房屋不能列入业主表决的名册，请先补全")
-		}
+	if id := p.findUnmeasured(); id != "" {
+		return nil, fault.InvalidField(fmt.Sprintf("body.property_ids[%d]", slices.Index(homes, id)),
+			"面积不明的房屋不能列入业主表决的名册，请先补全")
 	}
 	return p, p.nameOwners(tx)
+}
+
+// findUnmeasured returns the id of a home that the plan would put on an owners' vote's roll without an area, or "".
+func (p *correctionPlan) findUnmeasured() string {
+	for _, c := range p.changes {
+		if p.motion.IsOwnersVote() && c.Voter != "" && c.AreaAfter == nil {
+			return c.PropertyID
+		}
+	}
+	return ""
 }
 
 // nameOwners sets the masked owner names before and after the correction in each change.
@@ -117,9 +131,13 @@ func (p *correctionPlan) homesOf(voterID string) []model.RollProperty {
 }
 
 func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
+	remains := map[string]bool{}
+	for _, h := range p.standing {
+		remains[h.VoterID] = true
+	}
 	lost := 0
 	for _, id := range p.touchedVoters() {
-		if len(p.homesOf(id)) > 0 {
+		if remains[id] {
 			continue
 		}
 		n, err := store.Value[int](tx, "the count of the ballots that a correction of motion "+p.motion.ID+" strikes",

@@ -7,8 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/service/registry"
 	"gongdi/service/support/messages"
 )
@@ -79,7 +81,42 @@ func followCorrection(tx *gorm.DB, p *correctionPlan, before *formerSay, now tim
 			return err
 		}
 	}
-	return notifyOwners(tx, p, remaining, removed, now)
+	joined, err := notifyJoined(tx, p, remaining, now)
+	if err != nil {
+		return err
+	}
+	return notifyOwners(tx, p, remaining, append(removed, joined...), now)
+}
+
+// notifyJoined tells the residents who can speak for a home that the correction adds. owners holds the accounts of the
+// owners on the roll; a poll also takes the answers of a home's other residents. It returns the accounts that it told.
+func notifyJoined(tx *gorm.DB, p *correctionPlan, owners []Account, now time.Time) ([]Account, error) {
+	added := homesIn(slicex.Filter(p.changes, func(c model.HomeChange) bool {
+		return slices.Contains(c.Kinds, model.ChangeAdd)
+	}))
+	accounts := slicex.Filter(owners, func(a Account) bool { return slices.Contains(added, a.PropertyID) })
+	if len(added) > 0 && !p.motion.IsOwnersVote() {
+		others, err := store.All[Account](tx, "the residents of added homes", "SELECT b.property_id, b.resident_id FROM "+
+			registry.ActiveBindings+" b WHERE b.property_id IN ? AND b.relation <> 'owner'", now, added)
+		if err != nil {
+			return nil, err
+		}
+		accounts = append(accounts, others...)
+	}
+	m := p.motion.Masked()
+	headline := "您家补进了名册，可以投票了"
+	period := "请在" + quantity.InstantWords(m.ClosesAt) + "前投票。"
+	switch {
+	case now.Before(m.OpensAt):
+		headline = "您家补进了名册，到时候可以投票"
+		period = quantity.InstantWords(m.OpensAt) + "开始。"
+	case !now.Before(m.ClosesAt):
+		headline = "您家补进了名册，但投票已经截止"
+		period = "您家计入总数。有疑问请联系社区。"
+	}
+	residents := slicex.SortUnique(slicex.Map(accounts, func(a Account) string { return a.ResidentID }))
+	return accounts, messages.Send(tx, residents, messages.Notification{Kind: "roll_correction", AboutType: "motion",
+		AboutID: m.ID, Text: headline + "\n" + m.Title + "。" + period, PushText: headline}, now)
 }
 
 // changesVoter reports whether the correction takes a home away from its voter, whose ballot then does not count for

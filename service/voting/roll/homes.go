@@ -78,12 +78,14 @@ const votesThatStayAfterImport = `SELECT * FROM motions WHERE stage = 'published
 AND (count_until > ? OR hold_reason <> '') AND id IN (
   SELECT p.motion_id FROM roster_import_homes h
   JOIN property_changes c ON c.property_id = h.property_id AND c.import_id = h.import_id AND c.fields LIKE '%owners%'
-  JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1)
+  JOIN roll_properties p ON p.property_id = h.property_id WHERE h.import_id = ? AND h.changed = 1
+  AND NOT EXISTS (SELECT 1 FROM roll_corrections k WHERE k.motion_id = p.motion_id AND k.status = 'proposed'
+  AND INSTR(k.changes, p.property_id) > 0))
 ORDER BY closes_at, id`
 
 // ListRunningVotesOfImport returns the running votes whose voter roll includes a home whose owners were changed by the
 // given import of the owners' list (业主名册). In these votes, the owners at the time of publication keep the right to
-// vote.
+// vote. It ignores homes for which a correction is proposed.
 func (s *Service) ListRunningVotesOfImport(ctx context.Context, importID string) ([]model.Motion, error) {
 	return store.All[model.Motion](s.DB.Read(ctx), "the votes under way that import "+importID+" leaves as they are",
 		votesThatStayAfterImport, s.Now(), importID)

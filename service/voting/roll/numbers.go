@@ -49,7 +49,7 @@ func findCutNumbers(tx *gorm.DB, v *vault.Vault, homes []rollHome,
 		if !slices.ContainsFunc(all, differs) {
 			continue
 		}
-		isCut, err := mayBeCut(tx, v, first.ID)
+		isCut, err := mayBeCut(tx, v, first)
 		if err != nil {
 			return nil, err
 		}
@@ -58,14 +58,15 @@ func findCutNumbers(tx *gorm.DB, v *vault.Vault, homes []rollHome,
 	return cut, nil
 }
 
-func mayBeCut(tx *gorm.DB, v *vault.Vault, ownerID string) (bool, error) {
-	var encrypted string
-	if err := tx.Raw("SELECT document FROM owners WHERE id = ?", ownerID).Scan(&encrypted).Error; err != nil {
-		return false, fmt.Errorf("read owner %s: %w", ownerID, err)
+func mayBeCut(tx *gorm.DB, v *vault.Vault, o model.Owner) (bool, error) {
+	if o.Document == "" { // a present owner is read without her number
+		if err := tx.Raw("SELECT document FROM owners WHERE id = ?", o.ID).Scan(&o.Document).Error; err != nil {
+			return false, fmt.Errorf("read owner %s: %w", o.ID, err)
+		}
 	}
-	number, err := v.Decrypt("owner.document", encrypted)
+	number, err := v.Decrypt("owner.document", o.Document)
 	if err != nil {
-		return false, fmt.Errorf("read the number of owner %s: %w", ownerID, err)
+		return false, fmt.Errorf("read the number of owner %s: %w", o.ID, err)
 	}
 	return rule.MayBeRounded(number), nil
 }

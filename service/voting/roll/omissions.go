@@ -2,6 +2,7 @@ package roll
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"gorm.io/gorm"
@@ -51,23 +52,21 @@ func (r *Roll) WarnOfRetiredHomes() []motion.Remark {
 const OmittedLabels = `SELECT o.label FROM roll_omissions o WHERE o.motion_id = ? AND NOT EXISTS (
 SELECT 1 FROM roll_properties h WHERE h.motion_id = o.motion_id AND h.property_id = o.property_id) ORDER BY o.position`
 
-const homesOffRoll = `SELECT p.label, p.property_use FROM properties p
-WHERE p.estate_id = ? AND %s = ? AND p.retired_at IS NULL AND p.created_at <= ? AND NOT EXISTS (
-SELECT 1 FROM roll_properties h WHERE h.motion_id = ? AND h.property_id = p.id) ORDER BY p.sort_key, p.id`
-
-// ListRestoredHomes returns the labels of the homes that a published voter roll left out but would now include, for
-// example because their deregistration (注销) was reverted or their use was changed. Homes created after publication are
-// not listed.
-func ListRestoredHomes(db *gorm.DB, m *model.Motion) (labels []string, _ error) {
-	var homes []model.Property
-	query := fmt.Sprintf(homesOffRoll, scopeColumn[m.ScopeType])
-	if err := db.Raw(query, m.EstateID, m.ScopeID, m.PublishedAt, m.ID).Scan(&homes).Error; err != nil {
-		return nil, fmt.Errorf("read the restored homes of motion %s: %w", m.ID, err)
-	}
-	for _, p := range homes {
-		if m.IncludesUse(p.Use) {
-			labels = append(labels, p.Label)
+// ListLateHomes returns the labels of the homes that joined a roll after voting had closed, and have no ballot. applied
+// holds the motion's applied corrections.
+func ListLateHomes(db *gorm.DB, m *model.Motion, applied []model.RollCorrection) ([]string, error) {
+	var ids []string
+	for _, c := range applied {
+		for _, change := range c.Changes {
+			if !c.DecidedAt.Before(m.ClosesAt) && slices.Contains(change.Kinds, model.ChangeAdd) {
+				ids = append(ids, change.PropertyID)
+			}
 		}
 	}
-	return labels, nil
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	const query = `SELECT h.label FROM roll_properties h JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
+WHERE h.motion_id = ? AND h.property_id IN ? AND v.choice IN ('', 'invalid') ORDER BY h.position`
+	return store.All[string](db, "the homes that joined motion "+m.ID+" late", query, m.VoteID(), ids)
 }

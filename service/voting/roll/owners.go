@@ -19,12 +19,13 @@ import (
 // later buyer is not. t is a row of registry.ResidentLinks, registry.OwnerLinks or registry.RepresentativeLinks.
 //
 // Two cases lack the owner ids to compare:
-//   - If the roll names nobody for the home, whoever owned it since the publication qualifies, except a later buyer.
+//   - If the roll names nobody for the home, whoever owned it since the publication qualifies, except a later buyer and
+//     somebody who turned out to be a tenant.
 //   - An account or a representative may not say which owner it stands for. It qualifies, unless an owner on the roll
 //     had already sold the home when it was approved.
 var IsOwner = `(t.relation = 'owner' AND CASE
 WHEN p.owner_ids = '' THEN (t.former = 0 OR t.since >= ` + publication + ") AND NOT " +
-	registry.BoughtSince(publication) + `
+	registry.BoughtSince(publication) + " AND NOT " + registry.IsFormerTenant + `
 WHEN t.owner_id = '' THEN t.former = 0 AND NOT ` + registry.SoldBefore("p.owner_ids") + `
 ELSE ` + registry.OwnerOrHeir("t", "p.owner_ids") + " END)"
 

@@ -19,13 +19,15 @@ type redrawing struct {
 	named    map[string]bool
 	done     map[string]bool
 	made     int
+
+	keepsVoter map[string]bool // The homes whose ballot stands even if all their owners are replaced.
 }
 
 func newRedrawing(standing []model.RollProperty, fresh *Roll, named []string) *redrawing {
 	d := &redrawing{
 		standing: slicex.KeyBy(standing, func(p model.RollProperty) string { return p.PropertyID }),
 		fresh:    map[string]model.RollProperty{}, mates: map[string][]string{},
-		named: slicex.Set(named), done: map[string]bool{},
+		named: slicex.Set(named), done: map[string]bool{}, keepsVoter: map[string]bool{},
 	}
 	for _, p := range fresh.Properties {
 		if was, on := d.standing[p.PropertyID]; on { // a renumbered home keeps its published address
@@ -108,7 +110,8 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 			return mate.VoterID
 		}
 	}
-	if on && !otherOwners(was.OwnerIDs, is.OwnerIDs) && !d.isSplitFromVoter(was) {
+	hasOtherOwners := otherOwners(was.OwnerIDs, is.OwnerIDs) && !d.keepsVoter[is.PropertyID]
+	if on && !hasOtherOwners && !d.isSplitFromVoter(was) {
 		return was.VoterID
 	}
 	d.made++
@@ -120,8 +123,8 @@ func (d *redrawing) voterFor(was, is model.RollProperty, on bool) string {
 // home needs a different voter.
 func (d *redrawing) isSplitFromVoter(home model.RollProperty) bool {
 	for id, p := range d.standing {
-		other := d.fresh[id]
-		isApart := other.VoterID != d.fresh[home.PropertyID].VoterID
+		other, isDue := d.fresh[id]
+		isApart := isDue && other.VoterID != d.fresh[home.PropertyID].VoterID
 		if p.VoterID == home.VoterID && isApart && p.OwnerIDs == other.OwnerIDs {
 			return true
 		}

@@ -1,6 +1,7 @@
 // Package roll manages the voter roll (表决名册), which groups homes into voters. BuildFromRegistry builds the roll from
 // the registry; it is frozen when the motion is published. Before that, owners can check it (check.go); afterwards, two
-// staff members can correct it (correction.go).
+// staff members can correct it (correction.go). The server proposes the corrections that the registry calls for
+// (compare.go, follow.go).
 package roll
 
 import (
@@ -67,6 +68,12 @@ var scopeColumn = map[model.ScopeType]string{
 // BuildFromRegistry builds a motion's voter roll (表决名册) from the registry: it groups homes into voters and computes the
 // roll's digest.
 func BuildFromRegistry(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, error) {
+	return buildWithPastOwners(tx, v, m, nil)
+}
+
+// buildWithPastOwners is BuildFromRegistry with other owners for some homes, by home id.
+func buildWithPastOwners(tx *gorm.DB, v *vault.Vault, m *model.Motion,
+	past map[string]registry.PastOwnership) (*Roll, error) {
 	var homes []rollHome
 	err := tx.Raw(fmt.Sprintf(rollHomes, scopeColumn[m.ScopeType]), m.ID, m.ID, m.ScopeID).Scan(&homes).Error
 	if err != nil {
@@ -76,7 +83,14 @@ func BuildFromRegistry(tx *gorm.DB, v *vault.Vault, m *model.Motion) (*Roll, err
 	if err != nil {
 		return nil, err
 	}
-	estate, err := readEstate(tx, v, m)
+	for i := range homes {
+		if ownership, isPast := past[homes[i].ID]; isPast {
+			owners[homes[i].ID] = ownership.Owners
+			homes[i].Tenure = ownership.Tenure
+			homes[i].Incomplete = ownership.Incomplete
+		}
+	}
+	estate, err := readEstate(tx, v, m, past)
 	if err != nil {
 		return nil, err
 	}
@@ -187,7 +201,7 @@ func partOf(h rollHome, keys []string) vote.Part {
 // batch is the number of rows per INSERT, which keeps the placeholders below every database engine's limit.
 const batch = 500
 
-// Insert stores the voter roll, which freezes it: later changes in the registry do not affect it.
+// Insert stores the voter roll, which freezes it: later changes in the registry reach it only as corrections.
 func (r *Roll) Insert(tx *gorm.DB) error {
 	if err := tx.CreateInBatches(r.Voters, batch).Error; err != nil {
 		return fmt.Errorf("freeze the roll's voters: %w", err)

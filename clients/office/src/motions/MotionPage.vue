@@ -58,8 +58,8 @@ const corrections = computed(() => motion.value.waiting?.roll_corrections ?? 0)
 // A cancelled vote has no 各户和统计, so its roll and attachments stand on its page.
 const showsRest = computed(() => (tab.value ? tab.value === 'details' : isCancelled.value))
 const showsRoll = computed((): boolean => {
-  const needsAct = !!motion.value.registry_changes?.to_correct.length || corrections.value > 0
-  return conducts && (showsRest.value || (!tab.value && needsAct))
+  const needsAct = !tab.value && corrections.value > 0
+  return conducts && (showsRest.value || needsAct)
 })
 const attachments = computed(() =>
   (motion.value.file_ids ?? []).map((file) => `/api/v1/staff/motions/${props.id}/files/${file}`),

@@ -44,7 +44,6 @@ const typed = { form, facts, owners }
     <label class="w"
       >新增依据<input v-model="form.reason" required maxlength="200" placeholder="例如：不动产权证"
     /></label>
-    <p class="hint w">新增的房屋计入以后发布的表决。要加入已发布的表决，请在该表决的页面上更正名册。</p>
   </FormDialog>
 </template>
 

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue'
 import { useRouter } from 'vue-router'
-import { allPages, api, want, type Schema } from '../api/client'
+import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import DenialDialog from '../doubts/DenialDialog.vue'
 import DoubtList from '../doubts/DoubtList.vue'
@@ -32,7 +32,6 @@ const history = useQuery(() => want(allPages.GET('/api/v1/staff/properties/{id}/
 const home = computed(() => page.data.value?.home)
 const deaths = computed(() => page.data.value?.deaths ?? {})
 const asks = ref<'' | 'correct' | 'transfer' | 'reveal' | 'deny'>('')
-const staying = ref('') // votes under way that go on with the owners of before
 
 async function reveal(reason: string) {
   const whole = await want(api.POST('/api/v1/staff/properties/{id}/reveal', { params: params.value, body: { reason } }))
@@ -44,10 +43,6 @@ const router = useRouter()
 async function remove(reason: string) {
   await want(api.POST('/api/v1/staff/properties/{id}/remove', { params: params.value, body: { reason } }))
   await router.push('/homes?estate=' + home.value!.estate_id)
-}
-function stored(sheet: Schema['StaffSheetBody']) {
-  asks.value = ''
-  staying.value = sheet.votes_unchanged?.map((vote) => vote.title).join('、') ?? ''
 }
 const refresh = () => Promise.all([page.refresh(), history.refresh()])
 watch(endingsVersion, refresh)
@@ -68,7 +63,6 @@ watch(endingsVersion, refresh)
         <button v-if="!home.retired_at" class="go" @click="asks = 'correct'">{{ home.incomplete ? '补全' : '更正' }}</button>
       </PageHead>
       <p v-if="home.retired_at" class="told" role="status">这一户已于{{ fullDay(home.retired_at) }}注销。注销有误的，在下方“变更登记”中撤回；随小区注销的，到<RouterLink :to="'/estates/' + home.estate_id">小区页面</RouterLink>撤回。</p>
-      <p v-if="staying" class="told" role="status">正在进行的表决（{{ staying }}）照旧，由名册公布时的产权人或其继承人参加。</p>
       <DoubtList :home-id="id" />
       <div class="two">
         <section class="card">
@@ -118,8 +112,8 @@ watch(endingsVersion, refresh)
           </li>
         </ul>
       </section>
-      <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="stored" />
-      <HomeTransfer v-if="asks === 'transfer'" :home="home" :has-death="Object.keys(deaths).length > 0" @close="asks = ''" @stored="stored" />
+      <HomeCorrection v-if="asks === 'correct'" :home="home" @close="asks = ''" @stored="asks = ''" />
+      <HomeTransfer v-if="asks === 'transfer'" :home="home" :has-death="Object.keys(deaths).length > 0" @close="asks = ''" @stored="asks = ''" />
       <DenialDialog v-if="asks === 'deny'" :home-id="id" @close="asks = ''" />
       <RevealDialog v-if="asks === 'reveal'" :title="home.label + ' 的联系方式'" :headings="['姓名', '电话', '证件号码', '通讯地址']" :reveal="reveal" @close="asks = ''" />
     </template>

@@ -25,7 +25,7 @@ const { data, failed, refresh } = useQuery(() =>
         </p>
       </section>
       <section class="card" aria-label="已确认">
-        <h2>已确认<small>改动用于以后发布的表决，已发布的名册不变</small></h2>
+        <h2>已确认</h2>
         <p v-if="!data.answers.length" class="soft">还没有确认过。</p>
         <RollQuestions :estate="id" :questions="data.answers" :recheck="refresh" />
       </section>

@@ -39,6 +39,7 @@ const store = useAction(async () => {
       <p v-if="kept">{{ count(kept) }} 户保留手工登记的内容。</p>
       <p v-if="overrule.length" class="late">{{ count(overrule.length) }} 户手工登记的内容将被表格覆盖。</p>
       <p v-if="report.changes.skipped">{{ count(report.changes.skipped) }} 行不导入，原因见左边。</p>
+      <p v-for="c in report.roll_corrections" :key="c.motion_id" class="told">{{ c.message }}。</p>
       <p v-if="report.incomplete">待补的 {{ count(report.incomplete) }} 户也算在表决总数里。业主表决发布前，要把面积补齐。</p>
     </template>
     <p v-else>没有读到可以存入的房屋。</p>

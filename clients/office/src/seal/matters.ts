@@ -46,7 +46,7 @@ export function findRemedy(motion: Motion, matter: Matter): Remedy {
     case 'answers_waiting':
       return { icon: 'check-check', words: '核对手机作答', link: '/waiting-answers?motion=' + motion.id }
     case 'correction_waiting':
-      return { icon: 'pencil-line', words: matter.own ? '查看或撤回' : '复核更正', link: page + '?do=check_roll' }
+      return { icon: 'pencil-line', words: matter.own ? '查看更正' : '复核更正', link: page + '?do=check_roll' }
     default:
       return { icon: 'search', words: '去核实', link: page + '?do=resolve_doubts' }
   }

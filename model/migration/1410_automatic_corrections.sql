@@ -1,0 +1,2 @@
+ALTER TABLE roll_corrections ADD COLUMN is_automatic BOOLEAN NOT NULL DEFAULT FALSE;
+ALTER TABLE roll_corrections ADD COLUMN differences MEDIUMTEXT NULL;
