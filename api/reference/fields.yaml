@@ -756,10 +756,11 @@ schemas:
     version: 问卷的版本
     motion_id: 随哪次表决一起填写
     fairly_counts: “基本满意”是否计为满意
+    counting: 已截止，工作人员还在录入纸质问卷，还没有出结果
     results_open: 统计结果是否公开
     grade_conflicts: 选项文字与计分等级不符之处，只返回给工作人员
     closed_at: 提前结束的时间，没有提前结束则不返回
-    late_until: 截止后可以补录到何时，只返回给工作人员
+    late_until: 截止后可以录入纸质问卷到何时，只返回给工作人员
   ResidentSurveyForResident:
     <<: *survey
     my_responses: 我的各套房屋的作答情况

@@ -18,12 +18,13 @@ type BoardSurvey struct {
 	EndsAt   time.Time          `json:"ends_at"`
 	Homes    int64              `json:"homes" doc:"the number of this estate's homes in the survey"`
 	CanPost  bool               `json:"can_post" doc:"true if the survey covers only this estate and is not closed, and the caller can still tick the step post_notice"`
+	CanClose bool               `json:"can_close,omitempty" doc:"true if the survey covers only this estate and is being counted, and the caller can close it (出结果)"`
 }
 
-// isBoardSurvey is an SQL condition on a survey aliased s. It selects the surveys that staff can manage from an
+// isBoardSurvey is an SQL condition on a survey aliased v. It selects the surveys that staff can manage from an
 // estate's row of the progress board (进展表): those addressed to one whole estate, not attached to a vote, and with an
 // overall satisfaction question.
-const isBoardSurvey = `(s.audience_type = 'estate' AND s.motion_id = '' AND s.questions LIKE '%"overall":true%')`
+const isBoardSurvey = `(v.audience_type = 'estate' AND v.motion_id = '' AND v.questions LIKE '%"overall":true%')`
 
 func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *BoardSurvey {
 	if e == nil {
@@ -31,9 +32,11 @@ func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *
 	}
 	v := e.Survey
 	status := v.StatusAt(s.Now())
+	isCounting := v.IsCounting(s.Now())
+	mayManage := caller.Role.May(model.WriteSurveys)
 	return &BoardSurvey{SurveyID: v.ID, Title: v.Title, Status: status, EndsAt: e.EndedAt, Homes: e.Homes,
-		Counting: v.IsCounting(s.Now()),
-		CanPost:  status != model.SurveyClosed && awaitsPosting(v) && caller.Role.May(model.WriteSurveys)}
+		Counting: isCounting, CanClose: isCounting && v.AudienceType == model.ToEstate && mayManage,
+		CanPost: status != model.SurveyClosed && awaitsPosting(v) && mayManage}
 }
 
 // awaitsPosting reports whether a survey is addressed to one estate, and staff have not yet ticked its checklist item

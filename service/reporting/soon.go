@@ -53,10 +53,10 @@ AND o.due_on <= @last`
 	meetingsSoon = `SELECT m.id, m.title, m.audience_label AS estate, m.starts_at AS at FROM meetings m
 WHERE m.area_code BETWEEN @area AND m.cancelled_at IS NULL AND m.starts_at > @now
 AND m.starts_at <= @until`
-	surveysSoon = `SELECT s.id, s.title, s.audience_label AS estate, s.closes_at AS at,
-CASE WHEN ` + isBoardSurvey + ` THEN s.audience_id ELSE '' END AS board_estate_id FROM surveys s
-WHERE s.area_code BETWEEN @area AND s.stage = 'published' AND s.closed_at IS NULL AND s.closes_at > @now
-AND s.closes_at <= @until`
+	surveysSoon = `SELECT v.id, v.title, v.audience_label AS estate, v.closes_at AS at,
+CASE WHEN ` + isBoardSurvey + ` THEN v.audience_id ELSE '' END AS board_estate_id FROM surveys v
+WHERE v.area_code BETWEEN @area AND v.stage = 'published' AND v.closed_at IS NULL AND v.closes_at > @now
+AND v.closes_at <= @until`
 	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
 JOIN projects p ON p.id = x.project_id AND p.stopped_on = ''
 WHERE p.area_code BETWEEN @area AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last

@@ -128,7 +128,8 @@ FROM (SELECT DISTINCT +survey_id AS id FROM survey_responses WHERE unread_since 
 CROSS JOIN surveys v ON v.id = r.id WHERE v.area_code BETWEEN @area ORDER BY v.audience_label, v.id`
 	// surveysCounting selects the surveys that have closed and wait for their papers and their result (出结果).
 	surveysCounting = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
-CONCAT('` + api + `/surveys/', v.id) AS list
+CONCAT('` + api + `/surveys/', v.id) AS list, ` + isBoardSurvey + ` AS on_board,
+CASE WHEN v.audience_type = 'estate' THEN v.audience_id ELSE '' END AS estate_id
 FROM surveys v WHERE v.area_code BETWEEN @area AND ` + surveys.IsCounting + " ORDER BY v.audience_label, v.id"
 	verificationNeeded = `SELECT e.id AS estate_id, e.name AS estate, 1 AS count
 FROM estates e CROSS JOIN bindings x ON x.estate_id = e.id

@@ -126,7 +126,10 @@ func TestTheCountingCorrectsAndTakesBackPapersButTakesNoPhoneAnswer(t *testing.T
 		e.enterPaper(id, homes[0], object{"s": "satisfied"})
 		e.putPaper(id, homes[1], object{"take_back": true}).Want(200)
 		e.Get(e.clerk, staffAPI+"surveys/"+id+"/results").Has(`"responses":2,`, `"satisfaction_rate":100`)
-		e.Post(e.clerk, staffAPI+"surveys/"+id+"/copy", nil).Want(201).Lacks("has_papers")
+		next := e.Post(e.clerk, staffAPI+"surveys/"+id+"/copy", nil).Want(201).Text("id")
+		if e.count("SELECT has_papers FROM surveys WHERE id = ?", next) != 0 {
+			t.Error("the next round counts as printed")
+		}
 	})
 }
 
@@ -246,4 +249,28 @@ func TestAtTheUpgradeRunningSurveysCountAsPrintedAndClosedOnesStay(t *testing.T)
 		r.waitAsClerk(untilJustClosed)
 		r.wantCounting(running, true)
 	}, 9, 6)
+}
+
+func TestTheBoardOffersTheResultOnlyToWhoeverManagesTheSurvey(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		e := openSmallEstates(t, h, 3)
+		start := staffAPI + "estates/" + e.ids[0] + "/satisfaction-surveys"
+		inADay := func() object { return object{"closes_at": e.Now().Add(24 * time.Hour)} }
+		own := e.Post(e.clerk, start, inADay()).Want(201).Text("id")
+		e.printForm(own)
+		e.waitAsClerk(untilJustClosed)
+		community := e.Staff(model.RoleCommunity, e.community)
+		e.Get(community, boardPath).Has(`"counting":true`, `"can_close":true`)
+		e.Get(community, staffAPI+"todo").Has("surveys_counting", `"on_board":true`)
+		e.Post(community, start, inADay()).Code(409, "survey_running")
+		e.Post(community, staffAPI+"surveys/"+own+"/close", nil).Want(200)
+
+		e.printForm(e.survey("", object{"audience": wholeStreet, "questions": noiseFirst}))
+		e.waitAsClerk(untilJustClosed)
+		community = e.Staff(model.RoleCommunity, e.community)
+		e.Get(community, boardPath).Has(`"counting":true`).Lacks("can_close")
+		e.Get(community, staffAPI+"todo").Want(200).Lacks("surveys_counting")
+		e.Get(e.clerk, staffAPI+"todo").Has("surveys_counting")
+	})
 }

@@ -44,7 +44,6 @@ type SurveyBody struct {
 	MotionID     string                  `json:"motion_id,omitempty"`
 	ResultsOpen  bool                    `json:"results_open" doc:"whether the survey's results are public"`
 
-	HasPapers      bool       `json:"has_papers,omitempty" doc:"for staff: true if the form was printed or a paper was typed, so that the survey is counted after closes_at"`
 	LateUntil      *time.Time `json:"late_until,omitempty" doc:"for staff: the deadline for typing papers, in the counting or as late papers (补录); returned while the closed survey still accepts them"`
 	GradeConflicts []string   `json:"grade_conflicts,omitempty" doc:"for staff: warnings about option labels that contradict the satisfaction grades they are counted as"`
 }

@@ -87,7 +87,6 @@ func (h *handlers) answerWithSurvey(v *model.Survey, err error) (*api.Body[surve
 	}
 	whole, err := surveybody.WholeSurvey(v, h.Surveys.Now())
 	whole.GradeConflicts = opinion.GradeConflicts(whole.Questions)
-	whole.HasPapers = v.HasPapers
 	whole.LateUntil = surveys.FindLateDeadline(v, whole.Questions, h.Surveys.Now())
 	whole.Warnings = surveybody.ListWarnings(v, whole.Questions)
 	return api.Answer(whole), err
@@ -112,7 +111,6 @@ func (h *handlers) listSurveys(ctx context.Context,
 			return nil, err
 		}
 		bodies[i] = surveybody.Survey(&rows[i], now)
-		bodies[i].HasPapers = rows[i].HasPapers
 		bodies[i].LateUntil = surveys.FindLateDeadline(&rows[i], questions, now)
 		bodies[i].GradeConflicts = opinion.GradeConflicts(questions)
 	}

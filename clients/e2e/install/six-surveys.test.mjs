@@ -6,7 +6,7 @@ import { asClerk, bar, bindOwner, clicks, clock, comeToWork, dialog, download, e
 import { importEstates, inspect, openBoard, openOwner, page, press, print } from './clerk.mjs'
 import { readPages, upload, warnings } from './clerk.mjs'
 
-const MOST_CLICKS = 25
+const MOST_CLICKS = 29
 const ROOMS = ['101', '201', '301', '401']
 const GAS = '厨房外面的燃气管漏气'
 
@@ -131,7 +131,7 @@ async function typePapers() {
   }
 }
 
-test('six estates go from asking to the county’s page in at most 25 clicks', async (t) => {
+test('six estates go from asking to the county’s page in at most 29 clicks', async (t) => {
   const estates = await importFinished(NAMES)
   await bindOwner(
     'owner',
@@ -159,10 +159,17 @@ test('six estates go from asking to the county’s page in at most 25 clicks', a
   await clock.passDays(5, page)
   await comeToWork()
   await openBoard()
-  await findRow(WITH_LATE).locator('.rate').getByRole('link').click()
-  await press('补录', page)
+  await findRow(WITH_LATE).getByRole('link', { name: '调查待出结果' }).click()
   await typePaper('301', 2)
+  await inspect(page, 'surveys-counting')
   await openBoard()
+  await page.getByLabel('全选本页').check()
+  await press('问卷出结果 6', bar)
+  await dialog.getByText('已录入纸质 4 份').waitFor()
+  await inspect(page, 'surveys-results')
+  await press('出结果 6 个小区')
+  await press('关闭')
+  await press('取消选择', bar)
   await findRow(WITH_LATE).getByText('66.67%').waitFor()
   await press('更多', page.getByRole('main'))
   await inspect(page, 'surveys-closed')

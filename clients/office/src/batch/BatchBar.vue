@@ -15,18 +15,19 @@ import { POLL_ACTIONS, type PollAction } from './polls'
 import { listUnposted, postingBatch } from './posting'
 import PrintBatch from './PrintBatch.vue'
 import SurveyBatch from './SurveyBatch.vue'
-import { awaitsSurvey, findRunningSurvey, isFinished } from './surveys'
+import { awaitsSurvey, findRunningSurvey, isFinished, surveyResultsBatch } from './surveys'
 import WillingnessBatch from './WillingnessBatch.vue'
 
 // What can be done for the ticked estates at once. It stays in sight while the board scrolls.
 const props = defineProps<{ estates: BoardItem[] }>()
 const emit = defineEmits<{ clear: []; changed: [] }>()
 
-type Action = PollAction | 'ask' | 'survey' | 'post' | 'post_results' | 'finished'
+type Action = PollAction | 'ask' | 'survey' | 'close_survey' | 'post' | 'post_results' | 'finished'
 
 function appliesTo(action: Action, row: BoardItem): boolean {
   if (action === 'ask') return !row.poll && row.bar?.outcome !== 'passed' && row.stage !== 'vote'
   if (action === 'survey') return awaitsSurvey(row)
+  if (action === 'close_survey') return !!row.survey?.can_close
   if (action === 'finished') return mayEnterFinished(row)
   if (action === 'post') return listUnposted(row).length > 0
   if (action === 'post_results') return !!row.result_unposted
@@ -41,6 +42,7 @@ const BUTTONS: { action: Action; words: string; icon: IconName }[] = [
   { action: 'resume', words: POLL_ACTIONS.resume.words, icon: 'circle-arrow-right' },
   { action: 'extend', words: POLL_ACTIONS.extend.words, icon: 'calendar-plus' },
   { action: 'close', words: POLL_ACTIONS.close.words, icon: 'flag' },
+  { action: 'close_survey', words: '问卷出结果', icon: 'flag' },
   { action: 'post_results', words: '公示结果', icon: 'scroll-text' },
   { action: 'finished', words: '早已完工', icon: 'check' },
 ]
@@ -59,7 +61,9 @@ const mostUrgent = computed((): Action | undefined => {
   const needsTyping = props.estates.some((row) => row.poll?.needs_typing)
   if (needsTyping) return (['resume', 'post_results', 'post'] as const).find(isOffered)
   if (select('extend').some((row) => isClosed(row) && row.poll!.lacking_heads)) return 'extend'
-  return (['resume', 'close', 'post_results', 'post', 'finished', 'survey', 'ask'] as const).find(isOffered)
+  return (['resume', 'close', 'close_survey', 'post_results', 'post', 'finished', 'survey', 'ask'] as const).find(
+    isOffered,
+  )
 })
 
 const polls = computed((): BoardItem[] => props.estates.filter((row) => row.poll))
@@ -111,7 +115,7 @@ function close(): void {
       <PrintBatch v-if="polls.length < estates.length" paper="results" :estates="estates" />
       <PrintBatch paper="posters" :estates="estates" />
       <SatisfactionPapers
-        v-if="estates.some((row) => row.satisfaction || row.survey?.status === 'closed')"
+        v-if="estates.some((row) => row.satisfaction || (row.survey?.status === 'closed' && !row.survey.counting))"
         :estates="estates"
       />
     </MenuButton>
@@ -131,6 +135,16 @@ function close(): void {
   <template v-if="asked">
     <WillingnessBatch v-if="asked.action === 'ask'" :estates="asked.estates" @close="close" />
     <SurveyBatch v-else-if="asked.action === 'survey'" :estates="asked.estates" @close="close" />
+    <BatchDialog
+      v-else-if="asked.action === 'close_survey'"
+      title="纸质问卷都录完了吗？"
+      deed="出结果"
+      hint="还没录完的小区，请去掉勾选。"
+      done-hint=""
+      :estates="asked.estates"
+      :batch="surveyResultsBatch"
+      @close="close"
+    />
     <FinishedBatch v-else-if="asked.action === 'finished'" :estates="asked.estates" @close="close" />
     <BatchDialog
       v-else-if="asked.action === 'post'"

@@ -23,7 +23,9 @@ const place = computed((): string =>
 
 const SURVEY_STATES: Record<string, string> = { scheduled: '未开始', open: '进行中', closed: '已截止' }
 
-const dueWords = computed((): string => (props.row.next?.code === 'count_and_seal' ? '前办理' : '截止'))
+const dueWords = computed((): string =>
+  ['count_and_seal', 'count_answers'].includes(props.row.next?.code ?? '') ? '前办理' : '截止',
+)
 
 const money = computed(() => (isLift.value ? props.row.lift_money : props.row.money))
 
@@ -152,7 +154,7 @@ const stageAge = computed((): string => {
       <small v-else-if="!row.survey">—</small>
       <small v-if="row.survey && !isRatedBySurvey">
         <FigureLink :to="'/surveys/' + row.survey.survey_id" right="surveys.read">
-          调查{{ SURVEY_STATES[row.survey.status] }}
+          调查{{ row.survey.counting ? '待出结果' : SURVEY_STATES[row.survey.status] }}
         </FigureLink>
       </small>
     </td>

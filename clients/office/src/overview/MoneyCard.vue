@@ -41,6 +41,6 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
       </tbody>
     </table>
     <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已验收移交。到账已扣除退还。</p>
-    <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》的“{{ overall.label }}”，调查范围：{{ survey.audience }}。</p>
+    <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》的“{{ overall.label }}”，调查范围：{{ survey.audience }}{{ survey.papers_only ? '，仅按纸质问卷统计' : '' }}。</p>
   </section>
 </template>

@@ -17,7 +17,7 @@ import { count, dayAndTime } from '../words'
 import AnswerFields from './AnswerFields.vue'
 import KeyedForm from './KeyedForm.vue'
 import ShortFields from './ShortFields.vue'
-import { findNextSurvey, isShortForm, isWide, takesPapers, type Results, type Survey } from './survey'
+import { findNextSurvey, hasResult, isShortForm, isWide, takesPapers, type Results, type Survey } from './survey'
 import { usePaper } from './usePaper'
 
 // Step 2 of an anonymous survey: one paper after another, without a door.
@@ -84,7 +84,7 @@ const goOn = useAction(async () => {
 </script>
 
 <template>
-  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
+  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="hasResult(survey)" :is-opened="isOpened">
     <template #aside>
       <BigFigure v-if="isOpened && entered !== undefined" size="small" label="已录入" :value="entered" unit="份" />
       <button v-if="!isOpened && takesPapers(survey)" class="link" @click="emit('open')">去录入</button>

@@ -8,17 +8,17 @@ import SatisfactionPapers from '../board/SatisfactionPapers.vue'
 import { daysAhead } from '../motions/draft'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedButton from '../parts/DeedButton.vue'
-import DeedDialog from '../parts/DeedDialog.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
 import RemindDialog from '../parts/RemindDialog.vue'
-import { count, fullDayAndTime } from '../words'
+import { fullDayAndTime } from '../words'
 import { blocksOf, headingOf } from './blocks'
+import CloseSurvey from './CloseSurvey.vue'
 import { sayConsentUse, withoutConsent } from './consent'
 import { NO_ESTATE_FIGURES } from './estateRate'
 import ExtendSurvey from './ExtendSurvey.vue'
-import { awaitsAnswers, awaitsClose, isWide, sayPapersAndPhones, type Results, type Survey } from './survey'
+import { awaitsAnswers, awaitsClose, hasResult, isWide, type Results, type Survey } from './survey'
 
 // The buttons in the head of a survey's page, for whoever manages it.
 const props = defineProps<{ survey: Survey; results: Results; refresh: () => Promise<void> }>()
@@ -74,11 +74,6 @@ async function discard(): Promise<void> {
 const reminding = ref(false)
 const extending = ref(false)
 const ending = ref(false)
-
-async function end(): Promise<void> {
-  await want(api.POST('/api/v1/staff/surveys/{id}/close', { params }))
-  await props.refresh()
-}
 </script>
 
 <template>
@@ -95,12 +90,12 @@ async function end(): Promise<void> {
       :load="() => api.GET('/api/v1/staff/surveys/{id}/report.pdf', asFile)"
       >打印报告</DownloadButton
     >
-    <SatisfactionPapers v-if="survey.status === 'closed' && hasScores && may('reports.export')" />
+    <SatisfactionPapers v-if="hasResult(survey) && hasScores && may('reports.export')" />
   </MenuButton>
   <MenuButton words="更多">
     <button v-if="survey.status === 'open'" @click="reminding = true">提醒未填写住户</button>
     <button
-      v-if="survey.status === 'closed' || survey.results_open"
+      v-if="hasResult(survey) || survey.results_open"
       :disabled="show.busy.value || awaitsAnswers(survey)"
       @click="show.run"
     >
@@ -108,7 +103,7 @@ async function end(): Promise<void> {
     </button>
     <ActionNote v-if="show.refused.value" :refused="show.refused.value" />
     <button v-if="hasScores" @click="showsScores = !showsScores">{{ showsScores ? '收起得分' : '得分' }}</button>
-    <button v-if="survey.status === 'closed'" @click="confirming = true">再发起一轮</button>
+    <button v-if="hasResult(survey)" @click="confirming = true">再发起一轮</button>
     <RouterLink v-if="survey.status !== 'draft' && !survey.anonymous" class="button" :to="`/surveys/${id}/doors`"
       >逐户走访</RouterLink
     >
@@ -141,6 +136,7 @@ async function end(): Promise<void> {
     }}</DeedButton>
   </MenuButton>
   <button v-if="survey.status === 'draft'" class="go" @click="confirming = true">发布</button>
+  <button v-if="survey.counting" class="go" @click="ending = true">出结果</button>
   <PublishDialog
     v-if="confirming"
     :title="survey.title"
@@ -171,10 +167,5 @@ async function end(): Promise<void> {
     :has-no-list="survey.anonymous"
     @close="reminding = false"
   />
-  <DeedDialog v-if="ending" title="提前结束这份问卷？" deed="结束" stay="不结束" :run="end" @close="ending = false"
-    ><p v-if="survey.anonymous">
-      {{ sayPapersAndPhones(survey, results) }}结束后住户不能再填，纸质问卷也不能再录入或撤回。
-    </p>
-    <p v-else>{{ survey.title }}，已有 {{ count(results.responses) }} 户作答。结束后住户不能再填。</p></DeedDialog
-  >
+  <CloseSurvey v-if="ending" :survey="survey" :results="results" :refresh="refresh" @close="ending = false" />
 </template>

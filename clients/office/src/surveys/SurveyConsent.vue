@@ -20,7 +20,8 @@ const barOf = ({ agree = 0, participating = 0 }: Schema['PlaceConsentBody']) => 
     <h2>
       改造意愿
       <span v-if="consent.verdict" class="tag" :class="consent.agreed ? 'done' : 'late'">{{ consent.verdict }}</span>
-      <small v-if="survey.status !== 'closed' && !survey.warnings">问卷结束后才作数</small>
+      <small v-if="survey.counting">出结果后才作数</small>
+      <small v-else-if="survey.status !== 'closed' && !survey.warnings">问卷结束后才作数</small>
     </h2>
     <p class="figures">
       <BigFigure label="参与" :value="consent.participating ?? 0" :whole="consent.homes" unit="户" />

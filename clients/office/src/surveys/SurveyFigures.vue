@@ -30,6 +30,11 @@ const texts = questions.filter((q) => q.type === 'text')
 // Only an earlier release stored an anonymous survey's figures by place.
 const hasWishes = computed(() => questions.some((q) => q.wish) && props.results.slices_kept)
 
+const responseRate = computed((): string => {
+  const rate = props.results.response_rate
+  return rate === undefined ? '' : `（${rate.toFixed(2)}%）`
+})
+
 const rated = computed(() => props.results.questions.filter((f) => f.type === 'satisfaction' && !f.grade_conflict))
 const leading = computed(() => rated.value.find((f) => f.code === overall?.code) ?? rated.value[0])
 const tables = computed((): Figure[][] => {
@@ -73,13 +78,11 @@ const others = computed(() =>
           </p>
         </template>
         <p class="answered">
-          {{ count(results.base) }} 户中 {{ count(results.responses) }} {{ unitOf(survey) }}作答（{{
-            results.response_rate.toFixed(2)
-          }}%）
+          {{ count(results.base) }} 户中 {{ count(results.responses) }} {{ unitOf(survey) }}作答{{ responseRate }}
         </p>
         <p v-if="survey.anonymous" class="soft">{{ sayPapersAndPhones(survey, results) }}</p>
         <p v-else><ChannelCounts :id="id" of="survey" v-bind="countChannels(survey, results)" /></p>
-        <p v-if="awaitsClose(survey)">匿名问卷截止后才有结果。</p>
+        <p v-if="awaitsClose(survey)">匿名问卷截止、纸质问卷录完以后才有结果。</p>
         <p v-else-if="results.suppressed">匿名问卷计入的答卷不足 5 份，不显示结果。</p>
         <p v-else-if="results.lacks_rate" class="amber">没有计入的超过全部答卷的十分之一，所以不计算满意率。</p>
       </div>

@@ -28,7 +28,7 @@ const mayWrite = session.member!.rights.includes('surveys.write')
           <tbody>
             <tr v-for="s in surveys.data.value.items" :key="s.id">
               <td><RouterLink :to="'/surveys/' + s.id">{{ s.title }}</RouterLink> <span v-if="s.grade_conflicts" class="tag late">分级有误</span></td><td class="soft">{{ s.audience.label }}</td>
-              <td><span class="tag" :class="s.status === 'open' ? 'done' : 'none'">{{ CODES.survey_status[s.status] }}</span></td><td class="when">{{ day(s.opens_at) }}至{{ day(s.closes_at) }}</td>
+              <td><span v-if="s.counting" class="tag wait">待出结果</span><span v-else class="tag" :class="s.status === 'open' ? 'done' : 'none'">{{ CODES.survey_status[s.status] }}</span></td><td class="when">{{ day(s.opens_at) }}至{{ day(s.closes_at) }}</td>
             </tr>
           </tbody>
         </table>

@@ -161,7 +161,7 @@ async function publish() {
           <div class="w form"><AudienceFields :model-value="form.audience" :own="given.data.value!.own" label="调查范围" @update:model-value="change({ audience: $event })" /></div>
           <DateField v-model="form.opens_at" time label="开始" />
           <DateField v-model="form.closes_at" time label="截止" />
-          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（看不到谁答过，截止后才有结果）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
+          <div class="w ticks"><label><input v-model="form.anonymous" type="checkbox" /> 匿名（看不到谁答过，截止并录完后才有结果）</label><label v-if="!form.anonymous"><input v-model="form.by_door" type="checkbox" /> 可按房号导出（卷首告知居民）</label></div>
           <div v-if="middleGrades" class="w ticks"><label><input v-model="form.fairly_counts" type="checkbox" /> {{ middleGrades }}计入满意率</label></div>
           <template v-if="unfinished.data.value?.length">
             <p class="w"><b>早已完工</b>（选填）：填上日期，发布时一并登记。{{ FINISHED_EFFECT }}</p>

@@ -61,6 +61,7 @@ const estateId = useEstateOf(() => survey.value?.audience)
               ? day(survey.closed_at ?? survey.closes_at) + '已截止'
               : CODES.survey_status[survey.status]
           }}</span>
+          <span v-if="survey.counting" class="tag wait">待出结果</span>
           <span v-if="survey.results_open" class="tag done">结果已公开</span>
         </template>
         <RouterLink v-if="survey.motion_id" class="button" :to="'/motions/' + survey.motion_id"

@@ -17,6 +17,7 @@ import {
   nameDoor,
   RELATIONS,
   searchDoors,
+  takesLatePapers,
 } from './survey'
 import type { Door, Survey } from './survey'
 import { usePaper } from './usePaper'
@@ -89,8 +90,8 @@ async function correct(door: Door): Promise<void> {
   paper.clear()
   pick(door)
   if (props.readsAnswers && door.channel === 'door') await paper.loadEarlier(door)
-  // After the close only an owner's paper replaces an answer.
-  relation.value = (props.survey.late_until ? '' : (door.relation ?? '')) as typeof relation.value
+  // After the result only an owner's paper replaces an answer.
+  relation.value = (takesLatePapers(props.survey) ? '' : (door.relation ?? '')) as typeof relation.value
   isCorrecting.value = true
 }
 

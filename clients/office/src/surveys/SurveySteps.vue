@@ -7,7 +7,7 @@ import StepColumns from '../steps/StepColumns.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { dayAndTime, fullDayAndTime } from '../words'
 import AnonymousTyping from './AnonymousTyping.vue'
-import { awaitsAnswers, awaitsClose, takesPapers, type Door, type Results, type Survey } from './survey'
+import { awaitsAnswers, awaitsClose, hasResult, takesPapers, type Door, type Results, type Survey } from './survey'
 import SurveyFigures from './SurveyFigures.vue'
 import SurveyRemarks from './SurveyRemarks.vue'
 import SurveyTurnout from './SurveyTurnout.vue'
@@ -31,8 +31,9 @@ const opened = computed((): number => {
   const entry = takesPapers(survey) ? 2 : 0
   if (!results) return entry
   if (chosen.value === 2 && entry) return entry
-  if (survey.status === 'closed') return 3
+  if (hasResult(survey)) return 3
   if (chosen.value === 3 && !survey.anonymous) return 3
+  if (survey.counting) return entry
   const papers = survey.anonymous ? results.channels?.door : results.visits?.answered
   const isPostingNext = chosen.value === 1 || !papers
   return isPostingNext && !posting?.done ? 1 : entry
@@ -41,10 +42,14 @@ const opened = computed((): number => {
 const ending = computed((): string => {
   const { survey, results } = props
   const close = fullDayAndTime(survey.closed_at ?? survey.closes_at) + ' 截止'
+  if (survey.counting) {
+    const who = results ? '纸质问卷录完后，请点“出结果”' : '纸质问卷录完后，由街道出结果'
+    return `${close}。${who}；到${fullDayAndTime(survey.late_until!)} 还未办理，将自动出结果。`
+  }
   if (opened.value === 2 && survey.late_until)
     return `${close}。公开结果前，可以补录到${dayAndTime(survey.late_until)}。`
   if (!results) return `${close}。答卷和统计请向街道了解。`
-  if (awaitsClose(survey)) return `${close}。匿名问卷截止后才有结果。`
+  if (awaitsClose(survey)) return `${close}。匿名问卷截止、纸质问卷录完以后才有结果。`
   return opened.value === 3 && !survey.anonymous ? close + '。问卷上没有写明按门牌查看，所以不列出各户。' : close
 })
 </script>
@@ -91,7 +96,7 @@ const ending = computed((): string => {
     <StepCard v-else :number="3" title="看结果" :detail="ending">
       <template v-if="results && opened !== 3 && !awaitsClose(survey)" #aside>
         <button class="link" @click="((chosen = 3), refresh())">
-          {{ survey.status === 'closed' ? '去看结果' : '看目前的结果' }}
+          {{ hasResult(survey) ? '去看结果' : '看目前的结果' }}
         </button>
       </template>
     </StepCard>

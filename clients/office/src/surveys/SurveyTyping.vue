@@ -9,7 +9,16 @@ import LatelyEntered from '../steps/LatelyEntered.vue'
 import StepCard from '../steps/StepCard.vue'
 import { errand } from '../way/errand'
 import { count, dayAndTime } from '../words'
-import { findNextSurvey, isWide, mayEnterAt, mayTakeBackAt, nameDoor, takesPapers } from './survey'
+import {
+  findNextSurvey,
+  hasResult,
+  isWide,
+  mayEnterAt,
+  mayTakeBackAt,
+  nameDoor,
+  takesLatePapers,
+  takesPapers,
+} from './survey'
 import type { Door, Results, Survey } from './survey'
 import SurveyPaper from './SurveyPaper.vue'
 import TakeBackDialog from './TakeBackDialog.vue'
@@ -43,16 +52,12 @@ function listDoors(doors: Door[] = []): void {
 watch(() => props.doors, listDoors, { immediate: true })
 
 const entered = computed(() => props.results && (props.results.channels?.door ?? 0))
-const isDecided = computed(
-  () => !!props.survey.late_until && !isWide(props.survey) && props.results?.consent?.has_quorum,
-)
 const detail = computed((): string => {
   const { status, opens_at: opensAt } = props.survey
   if (status === 'scheduled') return dayAndTime(opensAt) + ' 开始后录入'
   if (props.survey.results_open && entered.value !== undefined && status === 'closed')
     return `已录入 ${count(entered.value)} 户。公开期间不能补录`
   if (!props.isOpened) return entered.value === undefined ? '' : `已录入 ${count(entered.value)} 户`
-  if (isDecided.value) return '已有三分之二的户回答了改造意愿，不能再补录。'
   return '照着问卷：输门牌，回车；每题按一个数字，空着的按回车；最后回车。'
 })
 
@@ -95,11 +100,11 @@ defineExpose({ pick })
 </script>
 
 <template>
-  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="survey.status === 'closed'" :is-opened="isOpened">
+  <StepCard :number="2" title="录入问卷" :detail="detail" :is-done="hasResult(survey)" :is-opened="isOpened">
     <template #aside>
       <BigFigure v-if="isOpened && entered !== undefined" size="small" label="已录入" :value="entered" unit="户" />
-      <button v-if="!isOpened && takesPapers(survey) && !isDecided" class="link" @click="emit('open')">
-        {{ survey.late_until ? '补录' : '去录入' }}
+      <button v-if="!isOpened && takesPapers(survey)" class="link" @click="emit('open')">
+        {{ takesLatePapers(survey) ? '补录' : '去录入' }}
       </button>
     </template>
     <SurveyPaper
@@ -120,7 +125,7 @@ defineExpose({ pick })
     <ActionNote v-if="next.failed.value" :refused="next.failed.value" />
     <LatelyEntered v-slot="{ paper }" :papers="[...papers.values()].reverse()" :few="1">
       <td><LineIcon class="met-w" name="check" /> {{ nameDoor(survey, paper) }}</td>
-      <td class="soft">{{ dayAndTime(paper.entered_at) }} {{ paper.late ? '补录' : '' }}</td>
+      <td class="soft">{{ dayAndTime(paper.entered_at) }} {{ paper.late && !survey.counting ? '补录' : '' }}</td>
       <td class="n">
         <button
           v-if="mayEnterAt(survey, paper)"

@@ -23,8 +23,14 @@ export const unitOf = (survey: Listed): string => {
 export const takesPapers = (survey: Listed): boolean =>
   survey.status === 'open' ? !survey.motion_id : !!survey.late_until
 
-/** Whether a survey is anonymous and has not closed, so that it has no figures. */
-export const awaitsClose = (survey: Listed): boolean => survey.anonymous && survey.status !== 'closed'
+/** Whether a survey has closed and its counting has ended. */
+export const hasResult = (survey: Listed): boolean => survey.status === 'closed' && !survey.counting
+
+/** Whether a survey has its result, and still takes papers for homes without an answer (补录). */
+export const takesLatePapers = (survey: Listed): boolean => hasResult(survey) && !!survey.late_until
+
+/** Whether a survey is anonymous and has no result yet, so that it has no figures. */
+export const awaitsClose = (survey: Listed): boolean => survey.anonymous && !hasResult(survey)
 
 /** Whether the questions are one matrix of grades, with at most a remark at the end. */
 export function isShortForm(questions: Question[]): boolean {
@@ -50,12 +56,12 @@ function isByNonOwner(door: Door): boolean {
 }
 
 export function mayEnterAt(survey: Listed, door: Door): boolean {
-  const isTaken = survey.late_until ? door.answered && !isByNonOwner(door) : door.final
+  const isTaken = takesLatePapers(survey) ? door.answered && !isByNonOwner(door) : door.final
   return takesPapers(survey) && !isTaken
 }
 
 export function mayTakeBackAt(survey: Listed, door: Door): boolean {
-  const isInTime = survey.status === 'open' || !!door.late
+  const isInTime = !hasResult(survey) || !!door.late
   if (!takesPapers(survey) || !isInTime) return false
   return door.channel === 'accepted' ? !door.own_acceptance : door.channel === 'door'
 }
@@ -66,7 +72,7 @@ export function describeAnswered(survey: Listed, door: Door): string {
     return `家里人或租户已${door.channel === 'door' ? '' : '在手机上'}作答；产权人的问卷可以替换它`
   if (door.channel === 'accepted') return '已在手机上作答，经社区核对计入，不用录入'
   if (door.final) return '业主已在手机上作答，不用录入'
-  return survey.late_until && !door.late ? '已作答，截止前录入的不能再改' : '已作答'
+  return takesLatePapers(survey) && !door.late ? '已作答，截止前录入的不能再改' : '已作答'
 }
 
 interface Channels {
@@ -88,6 +94,7 @@ export function sayPapersAndPhones(survey: Listed, results: Results): string {
   const paper = `纸质 ${count(papers)} 份，`
   if (phones) return paper + `手机 ${count(phones)} 份。同一户可能答了两次。`
   if (awaitsClose(survey)) return paper + '手机作答满 5 份才显示、才计入。'
+  if (results.papers_only) return paper + '手机作答不足 5 份，为保护匿名没有计入，仅按纸质问卷统计。'
   return paper + (results.phones_left_out ? '手机作答不足 5 份，为保护匿名没有计入。' : '手机 0 份。')
 }
 
@@ -98,9 +105,10 @@ export const rateOf = (survey: Listed, figure?: Figure): Figure['with_fairly'] =
 export const searchDoors = (id: string, q: string): Promise<{ items: Door[]; total: number }> =>
   want(api.GET('/api/v1/staff/surveys/{id}/doors', { params: { path: { id }, query: { q, page_size: 8 } } }))
 
-/** Returns the next estate's survey that takes papers as this one does: in time, or late. */
-export async function findNextSurvey({ id, status }: Listed): Promise<Listed | null> {
+/** Returns the next estate's survey that takes papers as this one does: in time, in its counting, or late. */
+export async function findNextSurvey({ id, status, counting }: Listed): Promise<Listed | null> {
   const { items } = await want(allPages.GET('/api/v1/staff/surveys'))
-  const alike = items.filter((survey) => survey.status === status && takesPapers(survey) && !isWide(survey))
+  const isAlike = (survey: Listed): boolean => survey.status === status && survey.counting === counting
+  const alike = items.filter((survey) => isAlike(survey) && takesPapers(survey) && !isWide(survey))
   return pickNext(alike, id, (survey) => survey.audience.label!)
 }

@@ -22,7 +22,7 @@ export interface Group {
 const SUBJECTS: [string, IconName, RegExp][] = [
   ['可能有险情', 'triangle-alert', /^survey_dangers/],
   ['投诉', 'message-square-warning', /^cases/],
-  ['问卷', 'smile', /^survey_remarks/],
+  ['问卷', 'smile', /^(survey_remarks|surveys_counting)/],
   ['表决', 'vote', /^(doubts|holds|open_matters|paper|conflicts|disputes|grants|roll_|evidence_|unserved)/],
   ['小区改造', 'building', /^(next_steps|zone_payments)/],
   ['加装电梯', 'arrow-up-down', /^lift/],

@@ -32,6 +32,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (place.motion_id) return code === 'unserved' ? linkToUnserved(place.motion_id) : `/motions/${place.motion_id}${VOTE_PAGES[code] ?? ''}`
   if (code === 'zone_payments') return `/projects/${place.project_id}?do=zone_paid`
   if (code === 'estate_expenses') return `/funds/estate/${place.estate_id}?do=record_expenses`
+  if (code === 'surveys_counting') return '/surveys/' + place.survey_id
   if (place.survey_id) return `/surveys/${place.survey_id}?do=read_results`
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id

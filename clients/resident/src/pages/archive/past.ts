@@ -70,7 +70,8 @@ function motionRow(m: Schema['ResidentMotionBody']): PastRow {
 }
 
 function surveyRow(s: Schema['SurveyBody']): PastRow {
-  const state = s.results_open ? '能看结果' : s.status === 'open' ? '正在填' : '结果没有公开'
+  const afterClose = s.counting ? '正在统计' : '结果没有公开'
+  const state = s.results_open ? '能看结果' : s.status === 'open' ? '正在填' : afterClose
   const page = s.results_open ? 'archive/survey' : 'survey/fill'
   const line = inEstate(s.audience.id, `${dated(s.opens_at)}开始，${state}`)
   return { head: s.title, line, page, params: { id: s.id } }

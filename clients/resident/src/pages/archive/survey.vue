@@ -14,11 +14,12 @@ const { data, at, failed, show } = useQuery(
   () => 'survey-results.' + id.value,
   () => call('get', '/api/v1/public/surveys/{id}/results', { path: { id: id.value } }),
 )
-const turnout = computed(() =>
-  data.value?.results.suppressed
-    ? '填的人太少，为了保密，不公布数字。'
-    : `一共收到${data.value?.results.responses}份。`,
-)
+const turnout = computed((): string => {
+  const results = data.value?.results
+  if (results?.suppressed) return '填的人太少，为了保密，不公布数字。'
+  if (results?.papers_only) return `这里是${results.responses}份纸上填的。手机上填的人太少，为了保密，没有算进来。`
+  return `一共收到${results?.responses}份。`
+})
 // The rows of a matrix share one card, as a table.
 const questions = computed(() => {
   const cards: { label: string; lines: string[]; rows: { name: string; lines: string[] }[] }[] = []
