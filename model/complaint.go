@@ -197,8 +197,8 @@ type Complaint struct {
 
 	LiftPlanID      string // the lift plan to which an owner objects with this case
 	OutsideRecordID string // the offline record (线下登记) to which an owner objects with this case
-	SurveyID        string // the survey in which an owner denies what staff entered
-	ResponseID      string // the survey response that the owner denies
+	// SurveyID and ResponseID name the survey response that an owner denied. Only releases up to 0.8.0 filed such cases.
+	SurveyID, ResponseID string
 
 	// HasConcernTerm is true if the case has the time limit for answering an objection to a lift plan, instead of its
 	// category's time limit. It is false in cases stored by releases up to 0.4.0.

@@ -77,11 +77,12 @@ const (
 	ActPledge    ActKind = "pledge"
 	ActTopUp     ActKind = "top_up"
 	ActCandidacy ActKind = "candidacy"
+	ActAnswer    ActKind = "answer" // a response to a survey with a consent question (改造意愿题)
 )
 
 // ActWords maps each kind of act to its Chinese label.
 var ActWords = map[ActKind]string{ActBallot: "表决票", ActSignature: "电梯协议签字", ActConsent: "占用同意书",
-	ActPledge: "认缴", ActTopUp: "同意补缴", ActCandidacy: "候选人资格"}
+	ActPledge: "认缴", ActTopUp: "同意补缴", ActCandidacy: "候选人资格", ActAnswer: "问卷回答"}
 
 // Act is a ballot, signature, pledge or other act made in a home's name (行为). It contains no personal name and no vote
 // choice. Its JSON is a stored format.
@@ -90,7 +91,7 @@ type Act struct {
 	ID   string // the ID of the act's row; for a candidacy, the option's code
 
 	EstateID, PropertyID, Label string
-	Title                       string // title of the vote or the lift plan
+	Title                       string // title of the vote, the survey or the lift plan
 
 	MotionID, VoterID, QuestionID string
 	PlanID, PledgeID              string
@@ -109,6 +110,9 @@ type Act struct {
 	// accepted. Such an act has no signed paper.
 	IsAccepted  bool `json:",omitempty"`
 	SharesPaper bool // other homes signed on the same paper
+
+	SurveyID     string `json:",omitempty"`
+	IsOfNonOwner bool   `json:",omitempty"` // a tenant or relative gave this survey answer
 
 	// IsOfRepresentative is true for a ballot that an approved heir or other representative gave in an owner's right.
 	IsOfRepresentative bool `json:",omitempty"`

@@ -29,7 +29,7 @@ type Survey struct {
 	MotionID      string // the willingness poll that shares one paper and one submission with the survey; empty for none
 	Open          bool   `gorm:"column:results_open"` // residents may read the results
 	Base          int64  // homes in the audience at publication; with a MotionID, on that motion's voter roll
-	HasPapers     bool   // the form was printed or a paper was typed; see IsCounting
+	HasPapers     bool   // a form was printed or typed, or an answer on consent waited; see IsCounting
 	// ClosedAt is when staff closed the survey or ended its counting (出结果). It may lie after ClosesAt.
 	ClosedAt    *time.Time
 	PublishedAt *time.Time
@@ -123,9 +123,9 @@ func (s *Survey) HasResult(now time.Time) bool {
 // answers cannot, because nobody can verify or deny them, unless AnonymousYesCounts is set.
 func (s *Survey) CanGiveConsent() bool { return !s.Anonymous || s.AnonymousYesCounts }
 
-// SurveyHome is a home in a survey's audience, with the result of visits to it. The homes are fixed at publication.
-// However, if the survey is handed out with a motion's ballot, they are kept equal to the homes on that motion's voter
-// roll.
+// SurveyHome is a home in a survey's audience, with the result of visits to it. The homes are fixed at publication,
+// with two exceptions. A survey with a consent question follows the registry until it has its result, and one that is
+// handed out with a motion's ballot follows that motion's voter roll.
 type SurveyHome struct {
 	SurveyID   string `gorm:"primaryKey"`
 	PropertyID string `gorm:"primaryKey"`
@@ -136,6 +136,7 @@ type SurveyHome struct {
 	Visit      SurveyVisit
 	VisitedBy  string
 	VisitedAt  *time.Time
+	IsAdded    bool // the home joined the audience after publication
 }
 
 // SurveyVisit is the result of a home visit for a survey (入户结果).
@@ -173,12 +174,15 @@ type SurveyResponse struct {
 
 	// UnreadSince is set while the response is in its survey's list of remarks and no clerk has been through it.
 	UnreadSince *time.Time
+	// EntryID identifies these answers, whereas ID may pass on to the answers that replace them. It is empty in a vote's
+	// questionnaire, and in a survey that ended under a release up to 0.8.0.
+	EntryID string
 }
 
-// ReplacedResponse is a household's survey response in whose place staff entered a paper or accepted a waiting answer.
-// It is restored if staff take that entry back.
+// ReplacedResponse is a survey response that another has replaced, or that was removed. A replaced one is restored if
+// its successor is taken back or removed.
 type ReplacedResponse struct {
-	ID         string `gorm:"primaryKey"`
+	ID         string `gorm:"primaryKey"` // the response's EntryID, or else its ID
 	SurveyID   string
 	PropertyID string
 	ResponseID string
@@ -192,6 +196,13 @@ type ReplacedResponse struct {
 	EnteredBy  string
 	AnsweredAt time.Time
 	ScanIDs    []string `gorm:"serializer:json"`
+
+	// RemovedBy is the change record (变更登记) that struck the response, or found its author to be an impostor.
+	RemovedBy string
+	// IsListed keeps the response's words in the survey's list of remarks, because nobody had read them when they were
+	// replaced. UnreadSince is set until somebody has.
+	IsListed    bool
+	UnreadSince *time.Time
 }
 
 // SurveyRemark stores what staff decided about a remark that a home wrote in a survey (问卷留言): it became a case (诉求件),

@@ -429,6 +429,8 @@ schemas:
     shares_paper: 同一张纸上有别家的签字，不提供扫描件
     signed_on: 签署日期
     status: open 待核实，struck 已作废，stands 认定有效；无人否认时省略
+    survey_id: 问卷编号
+    survey_open: 该问卷仍可在手机上作答
     unseen: 首页仍在请本人核对
     what: 登记的是什么
   ResidentOpenDispute:
@@ -693,8 +695,7 @@ schemas:
     secret: 请为我保密，承办部门看不到姓名、电话和门牌；文字里要求保密的也算
     about_community: 这是对社区的意见，按保密办理；社区看不到反映人，也不能答复
     lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
-    property_id: 传 lift_plan_id 或 survey_id 时，说的是本人的哪一套房屋
-    survey_id: 业主否认工作人员在这份问卷里代录的改造意愿；姓名和房号只有街道看得到，text 可以不传
+    property_id: 传 lift_plan_id 时，说的是本人的哪一套房屋
     outside_record_id: 业主对这项线下登记有异议；同样附上姓名和房号
   DangerQuestion:
     text: 问题
@@ -775,7 +776,8 @@ schemas:
     answered_at: 作答时间
     answers: 本人的答案，匿名问卷不返回
     entered_consent: 工作人员为本户录入的改造意愿，只返回给业主
-    complaint_id: 本人说“不是我答的”的那件诉求
+    entry_id: 说“不是我答的”时使用的登记编号
+    denial_status: 否认后的状态：open 待核实，stands 认定有效
   Put-surveys-id-responseRequest:
     property_id: 房屋编号，只有一套时可以不传
     answers: 以题目代码为键：单选和满意度填选项代码，多选和排序填代码列表，数字和量表填数字，是否题填布尔值，文字题填字符串

@@ -127,10 +127,9 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Street   string         `json:"street_code,omitempty" maxLength:"12" doc:"the code of the street, used if estate_id is omitted. If both are omitted, the case goes to the estate or street of the caller's homes, or else to the first street"`
 
 		LiftPlanID string `json:"lift_plan_id,omitempty" maxLength:"64" doc:"the id of the lift plan to which an owner objects. The case is filed as a dispute with the owner's name and home, regardless of category, place and contact"`
-		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id or survey_id: the id of the caller's home for which the objection is made"`
+		PropertyID string `json:"property_id,omitempty" maxLength:"64" doc:"with lift_plan_id: the id of the caller's home for which the objection is made"`
 
 		OutsideRecordID string `json:"outside_record_id,omitempty" maxLength:"64" doc:"the id of the outside record (线下登记) to which an owner objects; the case is filed as with lift_plan_id"`
-		SurveyID        string `json:"survey_id,omitempty" maxLength:"64" doc:"the id of the survey in which an owner denies the consent that staff entered; the case is filed as with lift_plan_id, and text is optional"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
@@ -142,7 +141,6 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 	f.NoDanger = b.NoDanger
 	f.LiftPlanID = b.LiftPlanID
 	f.OutsideRecordID = b.OutsideRecordID
-	f.SurveyID = b.SurveyID
 	filed, err := h.fileCase(ctx, b.PropertyID, f)
 	if err != nil {
 		return nil, err
@@ -152,16 +150,6 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 
 func (h *handlers) fileCase(ctx context.Context, propertyID string, f complaints.Filing) (complaints.Filed, error) {
 	caller := api.Caller(ctx)
-	if f.SurveyID != "" {
-		given, err := h.Surveys.FindDeniable(ctx, caller, f.SurveyID, propertyID)
-		if err != nil {
-			return complaints.Filed{}, err
-		}
-		f.LiftPlanID = ""
-		f.OutsideRecordID = ""
-		f.ResponseID = given.EnteredID
-		return h.Complaints.FileAnswerDenial(ctx, caller, given.PropertyID, given.EnteredConsent, f)
-	}
 	if f.OutsideRecordID != "" {
 		f.LiftPlanID = ""
 		return h.Complaints.FileRecordObjection(ctx, caller, f)

@@ -50,13 +50,8 @@ func (h *handlers) showSurvey(ctx context.Context, v *model.Survey,
 	if err != nil {
 		return nil, err
 	}
-	for i := range given {
-		if given[i].EnteredID == "" {
-			continue
-		}
-		if given[i].CaseID, err = h.Complaints.FindAnswerDenial(ctx, api.Caller(ctx).ID, given[i].EnteredID); err != nil {
-			return nil, err
-		}
+	if err := h.Doubts.AddEntries(ctx, api.Caller(ctx).ID, given); err != nil {
+		return nil, err
 	}
 	return api.Answer(surveyForResident{OpenedSurvey: whole, Responses: given}), nil
 }

@@ -38,7 +38,7 @@ func (s *Server) setHooks() {
 		Events: (&events.Services{
 			Bindings: s.Bindings, Collections: s.Collections, Endings: s.Endings, Funds: s.Funds, Identity: s.Identity,
 			Lifts: s.Lifts, Projects: s.Projects, Registry: s.Registry, Voting: s.Voting, Doubts: s.Doubts,
-			Outside: s.Outside, Waiting: s.Waiting,
+			Outside: s.Outside, Surveys: s.Surveys, Waiting: s.Waiting,
 		}).List(),
 		AfterCommit: s.Voting.Tallies.Clear,
 	}
@@ -57,6 +57,7 @@ func (s *Server) setHooks() {
 		AcceptedChanged: s.Waiting.FollowEntry,
 		ReadWaiting:     s.Waiting.ReadForms,
 		FindReports:     s.Complaints.FindReports,
+		ListDoubted:     s.Doubts.ListOnAnswers,
 	}
 	s.Voting.Hooks = voting.Hooks{
 		Links: map[model.RefType]voting.LinkOption{

@@ -306,7 +306,7 @@ func (s *Server) addReporting(o Options) {
 
 func (s *Server) addDoubts(o Options) {
 	s.Doubts = &doubts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Registry: s.Registry,
-		Voting: s.Voting, Funds: s.Funds, Clock: o.Now}
+		Voting: s.Voting, Funds: s.Funds, Surveys: s.Surveys, Clock: o.Now}
 }
 
 // newMessageService creates the message service from the settings: the WeChat notification templates and the quiet

@@ -44,6 +44,8 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 22, Name: "give drafts their working days for counting", Run: s.Voting.BackfillCountingDays},
 		{Number: 23, Name: "mark running surveys as printed", Run: s.Surveys.BackfillCounting},
 		{Number: 24, Name: "propose the corrections of running votes' rolls", Run: s.Voting.Roll.BackfillProposals},
+		{Number: 25, Name: "identify the answers of running surveys", Run: s.Surveys.BackfillEntries},
+		{Number: 26, Name: "turn the denials of survey answers into doubts", Run: s.Doubts.BackfillAnswerDenials},
 	}}
 }
 

@@ -88,8 +88,6 @@ type Filing struct {
 	LiftPlanID      string // the lift plan that is objected to; see FileLiftObjection
 	OutsideRecordID string // the offline record (线下登记) that is objected to; see FileRecordObjection
 
-	SurveyID, ResponseID string // the survey response that a resident says is not theirs; see FileAnswerDenial
-
 	VoteClosesAt *time.Time // when the running vote on the lift closes; nil if there is none
 
 	remark *Remark          // see FileRemark
@@ -140,7 +138,7 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 		Place:    s.Vault.Encrypt(casePlace, f.Place),
 		Building: buildingIn(f.Place), Status: complaint.Submitted, FiledAt: now, DueFrom: now, UpdatedAt: now,
 		Ticket: f.Ticket, AboutCommunity: f.AboutCommunity, LiftPlanID: f.LiftPlanID, OutsideRecordID: f.OutsideRecordID,
-		SurveyID: f.SurveyID, ResponseID: f.ResponseID, HasConcernTerm: f.LiftPlanID != "", VoteClosesAt: f.VoteClosesAt,
+		HasConcernTerm: f.LiftPlanID != "", VoteClosesAt: f.VoteClosesAt,
 	}
 	c.FiledMonth = string(quantity.DateOf(now))[:7]
 	estate, err := s.locateCase(tx, caller, c, f.EstateID, f.Street)

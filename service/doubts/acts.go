@@ -15,6 +15,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/funds/settlement"
 	"gongdi/service/lifts"
+	"gongdi/service/surveys"
 	"gongdi/service/voting/ballot"
 )
 
@@ -101,15 +102,18 @@ type actRow struct {
 	PromisedAt   *time.Time
 }
 
-// listActs returns the ballots, lift signatures, pledges and agreements to pay extra (补交) of the given homes, oldest
-// first. A non-empty motionID limits the list to that motion's ballots. Withdrawn items are omitted, and so are the
-// ballots of votes that were cancelled, annulled or replaced.
+// listActs returns the ballots, survey answers, lift signatures, pledges and agreements to pay extra (补交) of the given
+// homes, oldest first. A non-empty motionID limits the list to that motion's ballots. Withdrawn items are omitted, and
+// so are the ballots of votes that were cancelled, annulled or replaced.
 func listActs(db *gorm.DB, homes []string, motionID string) ([]model.Act, error) {
 	tables := slices.Sorted(maps.Keys(actQueries))
 	if motionID != "" {
 		tables = []string{"ballots"}
 	}
-	var acts []model.Act
+	acts, err := listAnswers(db, homes, motionID)
+	if err != nil {
+		return nil, err
+	}
 	for _, table := range tables {
 		var rows []actRow
 		err := db.Raw(actQueries[table], map[string]any{"homes": homes, "motion": motionID}).Scan(&rows).Error
@@ -175,6 +179,8 @@ func listPapers(a *model.Act) []model.About {
 		return nil
 	case a.Kind == model.ActBallot:
 		return ballot.ListScanHolders(a.PaperID, a.SheetID)
+	case a.Kind == model.ActAnswer:
+		return []model.About{surveys.FilesOf(a.PaperID)}
 	case a.Kind == model.ActTopUp:
 		return []model.About{settlement.TopUpFiles(a.PaperID)}
 	}

@@ -13,12 +13,12 @@ var holdsNoAct = map[string]string{
 	"it says who an account is, or may act for": `bindings binding_tries former_owners grants representations scrutineers
 		seller_accounts privacy_acceptances wechat_accounts`,
 	"it binds nobody": `complaints complaint_joins data_requests evidence_requests lift_campaigns lift_intents
-		meeting_attendees objections roll_reports suggestions survey_responses begun_responses replaced_responses
-		survey_papers`,
-	"it becomes an act as the ballot that a clerk accepts": "waiting_answers",
-	"it is about messages":                                 "consent_entries resident_tidings sms_refusals template_consents",
-	"it is a word on an act":                               "disputes doubts paper_readings seen_entries",
-	"it records money, and not consent":                    "vouchers pay_account_changes fund_raises",
+		meeting_attendees objections roll_reports suggestions begun_responses replaced_responses survey_papers`,
+	"listAnswers reads it, because only some surveys ask consent": "survey_responses",
+	"it becomes an act as the ballot that a clerk accepts":        "waiting_answers",
+	"it is about messages":              "consent_entries resident_tidings sms_refusals template_consents",
+	"it is a word on an act":            "disputes doubts paper_readings seen_entries",
+	"it records money, and not consent": "vouchers pay_account_changes fund_raises",
 }
 
 func TestEveryTableOfActsHasAnEntry(t *testing.T) {

@@ -25,6 +25,7 @@ import (
 	"gongdi/service/support/access"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/endings"
+	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/authority"
 )
@@ -38,6 +39,7 @@ type Service struct {
 	Registry *registry.Service
 	Voting   *voting.Service
 	Funds    *funds.Service
+	Surveys  *surveys.Service
 	store.Clock
 }
 
@@ -51,6 +53,7 @@ const (
 type Filter struct {
 	Area, EstateID                        string
 	PropertyID, MotionID, VoterID, PlanID string
+	SurveyID                              string
 	Status                                model.DoubtStatus
 }
 
@@ -75,8 +78,8 @@ func keyOf(a *model.Act) string {
 // groupKeyOf returns the key that groups acts into one dispute: the same kind of act, on the same vote, plan or pledge,
 // by the same voter or home.
 func groupKeyOf(a *model.Act) string {
-	return strings.Join([]string{string(a.Kind), a.MotionID, a.QuestionID, a.OwnerID, a.PlanID, a.PledgeID,
-		cmp.Or(a.VoterID, a.PropertyID)}, " ")
+	return strings.Join([]string{string(a.Kind), cmp.Or(a.MotionID, a.SurveyID), a.QuestionID, a.OwnerID, a.PlanID,
+		a.PledgeID, cmp.Or(a.VoterID, a.PropertyID)}, " ")
 }
 
 // addActToDoubts groups a questionable act, such as a ballot or signature that may not be the owner's, into a Doubt
@@ -108,7 +111,7 @@ func (f Filter) matches(d *Doubt) bool {
 	is := func(wanted, value string) bool { return wanted == "" || wanted == value }
 	return is(string(f.Status), string(d.Status)) && slices.ContainsFunc(d.Acts, func(a model.Act) bool {
 		return is(f.PropertyID, a.PropertyID) && is(f.MotionID, a.MotionID) && is(f.VoterID, a.VoterID) &&
-			is(f.PlanID, a.PlanID)
+			is(f.PlanID, a.PlanID) && is(f.SurveyID, a.SurveyID)
 	})
 }
 
@@ -120,6 +123,7 @@ func (f Filter) listEstates(db *gorm.DB) ([]string, error) {
 	for _, narrow := range [][2]string{{"id = ?", f.EstateID},
 		{"id = (SELECT estate_id FROM properties WHERE id = ?)", f.PropertyID},
 		{"id = (SELECT estate_id FROM motions WHERE id = ?)", f.MotionID},
+		{"id IN (SELECT estate_id FROM survey_homes WHERE survey_id = ?)", f.SurveyID},
 		{"id = (SELECT estate_id FROM lift_plans WHERE id = ?)", f.PlanID}} {
 		if narrow[1] != "" {
 			query = query.Where(narrow[0], narrow[1])
@@ -139,6 +143,10 @@ func (s *Service) Find(db *gorm.DB, f Filter) ([]*Doubt, error) {
 	if err != nil {
 		return nil, err
 	}
+	return s.findInEstates(db, estateIDs, f)
+}
+
+func (s *Service) findInEstates(db *gorm.DB, estateIDs []string, f Filter) ([]*Doubt, error) {
 	stored, err := readStored(db, "estate_id IN ?", estateIDs)
 	if err != nil {
 		return nil, err

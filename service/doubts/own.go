@@ -82,7 +82,7 @@ func (s *Service) showOwn(db *gorm.DB, residentID string, unseen unseenSet,
 		if shown[i].EnteredAct, err = s.newEntry(db, d, d.listShownPapers(true)); err != nil {
 			return nil, err
 		}
-		if shown[i].Recorded, err = readRecorded(db, d.Latest()); err != nil {
+		if shown[i].Recorded, err = s.readRecorded(db, d.Latest()); err != nil {
 			return nil, err
 		}
 	}

@@ -19,10 +19,13 @@ type Recorded struct {
 	Details []string `json:"details,omitempty" doc:"further lines of the entry, such as each answer on an assembly's paper ballot"`
 }
 
-func readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
+func (s *Service) readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
 	switch a.Kind {
 	case model.ActBallot:
 		return readPaper(db, a)
+	case model.ActAnswer:
+		says, err := s.Surveys.ReadEnteredConsent(db, a)
+		return Recorded{What: "您家问卷上的改造意愿", Says: says}, err
 	case model.ActCandidacy:
 		return readCandidate(db, a)
 	case model.ActPledge:

@@ -18,8 +18,8 @@ var (
 )
 
 func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequence {
-	return endings.Consequence{Tables: "doubts ballots disputes lift_signatures pledges top_ups", Apply: apply,
-		Revert: s.reopenDoubts}
+	return endings.Consequence{Tables: "doubts ballots disputes lift_signatures pledges top_ups survey_responses",
+		Apply: apply, Revert: s.reopenDoubts}
 }
 
 // strikeActs applies the ruling that the disputed ballot, candidacy, pledge, extra payment (补交) or lift signatures in d
@@ -32,6 +32,8 @@ func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 		return s.strikeBallot(r, d)
 	case model.ActCandidacy:
 		return s.Voting.StrikeCandidate(r, a, d.Why)
+	case model.ActAnswer:
+		return s.Surveys.StrikeAnswer(r, a)
 	case model.ActPledge:
 		return s.Funds.StrikePledge(r, a.PledgeID)
 	case model.ActTopUp:

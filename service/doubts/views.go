@@ -26,9 +26,10 @@ type EnteredAct struct {
 	Act        model.ActKind `json:"act" enum:"@doubted_act"`
 	PropertyID string        `json:"property_id"`
 	Label      string        `json:"label" doc:"the label of the home, or the labels of all homes of a voter"`
-	Title      string        `json:"title" doc:"the title of the vote, the lift plan or the pledge's purpose"`
+	Title      string        `json:"title" doc:"the title of the vote, the survey, the lift plan or the pledge's purpose"`
 	MotionID   string        `json:"motion_id,omitempty"`
 	VoterID    string        `json:"voter_id,omitempty"`
+	SurveyID   string        `json:"survey_id,omitempty"`
 	PlanID     string        `json:"lift_plan_id,omitempty"`
 	Amount     quantity.Fen  `json:"amount_fen,omitempty" doc:"the share or the pledged amount; for a top-up (补交), the total that the home bears"`
 	SignedOn   quantity.Date `json:"signed_on" format:"date"`
@@ -43,6 +44,7 @@ type EnteredAct struct {
 	Reason     string            `json:"reason,omitempty" doc:"the reason for the decision on the doubt"`
 	ByInvolved bool              `json:"by_involved,omitempty" doc:"true if two members of staff upheld the act together, because every account of the street had a part in it, such as entering it or recording its denial"`
 	MotionOpen bool              `json:"motion_open,omitempty" doc:"true if the act's vote still accepts ballots from phones"`
+	SurveyOpen bool              `json:"survey_open,omitempty" doc:"true if the act's survey still accepts answers from phones"`
 }
 
 // DoubtView is a disputed act (存疑事项), such as a ballot that may not be the owner's, as shown to staff.
@@ -64,20 +66,22 @@ type DoubtView struct {
 
 // listShownPapers returns the attachment references of the scans that belong to a disputed act (存疑事项), such as a paper
 // ballot, and to the staff's ruling on it. If toOwner is true, the scans are for an owner to see, and two limits apply.
-// Scans of papers that also list other homes are omitted. The ruling's scans are included only if the act was ruled
-// valid.
+// Scans of papers that also list other homes, or hold a tenant's or relative's answers, are omitted. The ruling's scans
+// are included only if the act was ruled valid.
 func (d *Doubt) listShownPapers(toOwner bool) []model.About {
 	var papers []model.About
 	for i := range d.Acts {
-		if !toOwner || !d.Acts[i].SharesPaper {
+		if !toOwner || isOwnersAlone(&d.Acts[i]) {
 			papers = append(papers, listPapers(&d.Acts[i])...)
 		}
 	}
-	if d.EndingID != "" && (!toOwner || d.Status == model.DoubtStands && !d.Latest().SharesPaper) {
+	if d.EndingID != "" && (!toOwner || d.Status == model.DoubtStands && isOwnersAlone(d.Latest())) {
 		papers = append(papers, endings.Papers(d.EndingID))
 	}
 	return papers
 }
+
+func isOwnersAlone(a *model.Act) bool { return !a.SharesPaper && !a.IsOfNonOwner }
 
 // shownRaisedAt returns the time at which the doubt arose, as it is shown and sorted. A ballot may be in doubt from the
 // moment it was cast, so only the day is given, unless an owner denied it.
@@ -91,7 +95,7 @@ func (d *Doubt) shownRaisedAt() time.Time {
 func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (EnteredAct, error) {
 	a := d.Latest()
 	e := EnteredAct{ID: d.ID, Act: a.Kind, PropertyID: a.PropertyID, Label: d.Label(),
-		Title: roster.MaskNumbersIn(a.Title), Accepted: a.IsAccepted,
+		Title: roster.MaskNumbersIn(a.Title), Accepted: a.IsAccepted, SurveyID: a.SurveyID,
 
 		MotionID: a.MotionID, VoterID: a.VoterID, PlanID: a.PlanID, Amount: a.Amount, SignedOn: a.Day,
 		SharesPaper: a.SharesPaper, Status: d.Status, RaisedAt: d.shownRaisedAt(), DecidedAt: d.DecidedAt,
@@ -99,6 +103,11 @@ func (s *Service) newEntry(db *gorm.DB, d *Doubt, papers []model.About) (Entered
 	var err error
 	if e.Reason, err = s.Vault.Decrypt(answerField, d.Answer); err != nil {
 		return e, fmt.Errorf("decrypt doubt %s: %w", d.ID, err)
+	}
+	if a.SurveyID != "" {
+		if e.SurveyOpen, err = s.Surveys.IsOpen(db, a.SurveyID); err != nil {
+			return e, err
+		}
 	}
 	if e.Scans, err = files.ListIDs(db, papers...); err != nil || a.MotionID == "" {
 		return e, err

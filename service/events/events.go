@@ -15,6 +15,7 @@ import (
 	"gongdi/service/registry/binding"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/identity"
+	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/waiting"
 )
@@ -31,6 +32,7 @@ type Services struct {
 	Outside     *outside.Service
 	Projects    *projects.Service
 	Registry    *registry.Service
+	Surveys     *surveys.Service
 	Voting      *voting.Service
 	Waiting     *waiting.Service
 }

@@ -41,12 +41,12 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 			roster_import_homes`,
 		"it records what happened": `binding_tries notice_reads meeting_attendees lift_campaigns lift_hearings
 			roll_omissions vouchers seller_accounts phone_calls survey_remarks`,
-		"it stands, and no other resident reads it": `objections roll_reports data_requests survey_responses
-			survey_forms replaced_responses`,
-		"it is read only while the home has the same owners": "roll_answers questioned_owners",
-		"it is read only for present, living owners":         "wrong_numbers",
-		"the committee's page derives who has sold or died":  "body_members",
-		"its owner is the account that uploaded it":          "files",
+		"it stands, and no other resident reads it":                   "objections roll_reports data_requests survey_forms",
+		"it stands, unless it is an impostor's or a doubt strikes it": "survey_responses replaced_responses",
+		"it is read only while the home has the same owners":          "roll_answers questioned_owners",
+		"it is read only for present, living owners":                  "wrong_numbers",
+		"the committee's page derives who has sold or died":           "body_members",
+		"its owner is the account that uploaded it":                   "files",
 	}
 	maps.Copy(all, more)
 	return all
@@ -74,6 +74,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 			registry.NotifyOwners("社区不再把另一个人算作您家的人，您不受影响\n%s。有疑问请联系社区。",
 				"社区又把另一个人算作您家的人了\n%s。有疑问请联系社区。"),
 			binding.PointOutRemaining, registry.AllowSMSAgain, funds.DescribeUnchangedPledges, collection.EndDeclines(),
+			{Apply: registry.WithDeparture(s.removeImpostorsAnswers), Revert: s.Surveys.RestoreAnswers},
 			doors.DoubtOpenings, s.Doubts.DescribeRaised(), {Apply: registry.WithDeparture(s.Waiting.ReviewImpostor)},
 		},
 		Columns: peopleColumns,
@@ -81,6 +82,13 @@ func (s *Services) bindingEndEvent() endings.Event {
 			"the owners stay who they are": "owners deaths purchases property_changes roll_properties noted_declines",
 		}),
 	}
+}
+
+func (s *Services) removeImpostorsAnswers(r *endings.Run, d *registry.Departure) error {
+	if r.Cause != binding.CauseNotThePerson {
+		return nil
+	}
+	return s.Surveys.RemoveAnswersOf(r, d.Accounts, d.Homes)
 }
 
 func (s *Services) deathEvent() endings.Event {

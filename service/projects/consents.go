@@ -193,14 +193,15 @@ func (r *records) findConsents(estateID string) (Consents, error) {
 }
 
 // findTooFew returns the inconclusive result of a closed survey on residents' willingness to renew (改造意愿), for display.
-// Its outcome is TooFew (too few answers), or Hidden if the counts are withheld to protect anonymity. It returns nil if
-// the estate already has a result on that willingness, or has no such survey.
+// Its outcome is TooFew (too few answers), or Hidden if the counts are withheld to protect anonymity. It stays Pending
+// while an answer is in doubt. It returns nil if the estate already has a result on that willingness, or has no such
+// survey.
 func (c *Consents) findTooFew() *project.Consent {
 	if c.Willing.Source != "" || c.Survey == nil {
 		return nil
 	}
 	result := newSurveyResult(c.Survey)
-	if result.Outcome != project.Hidden {
+	if result.Outcome != project.Hidden && !result.IsDoubted {
 		result.Outcome = project.TooFew
 	}
 	return &project.Consent{Matter: project.OnWillingness, Source: project.FromSurvey, Result: result}
@@ -326,6 +327,9 @@ func newSurveyResult(e *surveys.EstateSurvey) project.Result {
 	hasQuorum, isAgreed := opinion.DecideConsent(r.Roll, r.Participating, r.Agree)
 	r.HasQuorum = hasQuorum
 	switch {
+	case e.IsDoubted:
+		r.Outcome = project.Pending
+		r.IsDoubted = true
 	case isAgreed && e.Survey.CanGiveConsent():
 		r.Outcome = project.Passed
 	case isAgreed:

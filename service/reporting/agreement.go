@@ -126,8 +126,6 @@ func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents
 	return part, nil
 }
 
-const deniedAnswers = "SELECT COUNT(DISTINCT response_id) FROM complaints WHERE estate_id = ? AND survey_id = ?"
-
 // describeSurvey returns a Chinese note on how reliable the survey is that asked whether an estate's residents want
 // renewal (改造意愿), such as how many answers staff entered. said holds the estate's consent results. It returns "" if the
 // result on that question does not come from a survey.
@@ -145,18 +143,15 @@ func (s *Service) describeSurvey(ctx context.Context, estateID string, said *pro
 	if err != nil {
 		return "", err
 	}
-	var denied int64
-	if err := s.DB.Read(ctx).Raw(deniedAnswers, estateID, c.ID).Scan(&denied).Error; err != nil {
-		return "", fmt.Errorf("count the denied answers of survey %s: %w", c.ID, err)
+	doubted, err := s.Doubts.DescribeAnswers(s.DB.Read(ctx), c.ID, estateID)
+	if err != nil {
+		return "", err
 	}
 	words := fmt.Sprintf("“%s”的 %d 份回答中，由工作人员代为录入 %d 份。", said.WillingSurvey.Title, c.Participating,
 		min(entered, c.Participating))
-	if denied > 0 {
-		words += fmt.Sprintf("有 %d 户业主提出过代录的不是本人所答。", denied)
-	}
 	phoned, err := s.describePhoneAnswers(ctx, said.WillingSurvey.Title,
 		answercount.Filter{SurveyID: c.ID, EstateID: estateID})
-	return words + phoned, err
+	return words + doubted + phoned, err
 }
 
 // describePhoneAnswers returns a sentence on the answers to a poll or survey that unverified residents gave on their

@@ -124,7 +124,8 @@ WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, 
 	// surveyRemarks selects the surveys with dissatisfied answers or remarks that no clerk has been through.
 	surveyRemarks = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
-FROM (SELECT DISTINCT +survey_id AS id FROM survey_responses WHERE unread_since <= @now) r
+FROM (SELECT +survey_id AS id FROM survey_responses WHERE unread_since <= @now
+UNION SELECT +survey_id FROM replaced_responses WHERE unread_since <= @now AND sealed <> '') r
 CROSS JOIN surveys v ON v.id = r.id WHERE v.area_code BETWEEN @area ORDER BY v.audience_label, v.id`
 	// surveysCounting selects the surveys that have closed and wait for their papers and their result (出结果).
 	surveysCounting = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,

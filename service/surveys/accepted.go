@@ -7,6 +7,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/identity"
@@ -47,10 +48,19 @@ func (s *Service) IsOpenToApplicants(ctx context.Context, id string) (bool, erro
 // must be open and the content valid. If the answer mentions a danger (险情), it may also create a staff task for the
 // home (see noteDanger). It does so only in surveys where staff may read each home's answers.
 func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, f FilledForm) error {
+	asksConsent, err := AsksConsent(v)
+	if err != nil {
+		return err
+	}
+	if asksConsent { // Its consent must wait for this answer, as for a paper.
+		if err := recordPapers(tx, v); err != nil {
+			return err
+		}
+	}
 	if err := s.holdOpen(tx, v); err != nil {
 		return err
 	}
-	questions, answers, err := f.Validate(v)
+	questions, answers, err := f.validateFilled(v)
 	if err != nil {
 		return err
 	}
@@ -91,8 +101,7 @@ func (s *Service) RespondWaiting(tx *gorm.DB, residentID, surveyID string, f Fil
 // (核对计入). The caller must have locked the survey, and checked that it is not too late and that the home has no
 // response, or one that the answer outranks.
 func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Acceptance) error {
-	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID,
-		"SELECT * FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, f.PropertyID)
+	h, err := store.One[model.SurveyHome](tx, "a home of survey "+v.ID, homeOfSurvey, v.ID, f.PropertyID)
 	if err != nil {
 		return err
 	}
@@ -109,7 +118,7 @@ func (s *Service) EnterAccepted(tx *gorm.DB, v *model.Survey, f FilledForm, a Ac
 // none. A verified resident's own response is left in place. isLate means that the survey has its result; then only a
 // response entered after the close (补录) can be removed.
 func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller, v *model.Survey, home string,
-	isLate bool) (*model.SurveyResponse, error) {
+	isLate bool) (*model.ReplacedResponse, error) {
 	if err := s.lockHome(tx, v.ID, home); err != nil {
 		return nil, err
 	}
@@ -124,13 +133,8 @@ func (s *Service) takeBack(ctx context.Context, tx *gorm.DB, caller model.Caller
 	if err != nil {
 		return nil, err
 	}
-	for _, changed := range []*model.SurveyResponse{row, restored} {
-		if changed == nil || changed.Channel != model.SurveyAccepted {
-			continue
-		}
-		if err := s.AcceptedChanged(tx, changed.ID, changed == restored); err != nil {
-			return nil, err
-		}
+	if err := detachScans(tx, row, restored); err != nil {
+		return nil, err
 	}
 	return restored, s.Audit.RecordOn(ctx, tx, caller, model.EnterSurveys, v, "retract", "")
 }
@@ -145,4 +149,13 @@ func authorizeTakeBack(caller model.Caller, row *model.SurveyResponse, isLate bo
 		return fault.ErrForbidden.WithDetail("这户的手机作答已经社区核对，须由社区或街道撤回")
 	}
 	return identity.CheckDifferentPerson(caller, row.EnteredBy, ErrOwnAcceptance)
+}
+
+// detachScans removes the scans of a response that was taken back, except those of the restored one, which may be nil.
+func detachScans(tx *gorm.DB, removed *model.SurveyResponse, restored *model.ReplacedResponse) error {
+	var stay []string
+	if restored != nil {
+		stay = restored.ScanIDs
+	}
+	return files.DetachExcept(tx, FilesOf(removed.ID), stay)
 }

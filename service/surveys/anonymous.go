@@ -57,7 +57,7 @@ func (s *Service) takeAnonymous(ctx context.Context, caller model.Caller, v *mod
 			return ErrAnswered
 		}
 		form := FilledForm{Answers: r.Answers, Ticked: r.Ticked}
-		_, answers, err := form.Validate(v)
+		_, answers, err := form.validateFilled(v)
 		if err != nil {
 			return err
 		}

@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -48,6 +49,36 @@ type doorAnswer struct {
 	Estate, Door, Stairwell string
 	AuthorID                string // the account that answered on a phone
 	DangerAt                *time.Time
+	IsReplaced              bool
+}
+
+// replacedByDoor selects, like answersByDoor, the replaced responses whose words stay in the list of remarks. Their
+// homes may have left the survey.
+const replacedByDoor = `SELECT e.name AS estate, p.label AS door, r.response_id AS id, r.relation, r.channel, r.answers,
+r.sealed, r.answered_at, r.version, r.unread_since, r.property_id, p.estate_id, h.danger_at, 1 AS is_replaced,
+CONCAT(b.label, u.label) AS stairwell,
+CASE WHEN r.channel = 'accepted' THEN (SELECT w.resident_id FROM waiting_answers w WHERE w.entry_id = r.response_id)
+ELSE r.resident_id END AS author_id
+FROM replaced_responses r JOIN properties p ON p.id = r.property_id JOIN estates e ON e.id = p.estate_id
+JOIN buildings b ON b.id = p.building_id JOIN units u ON u.id = p.unit_id
+LEFT JOIN survey_homes h ON h.survey_id = r.survey_id AND h.property_id = r.property_id
+WHERE r.survey_id = @survey AND r.is_listed = 1 AND @home IN ('', r.property_id) ORDER BY r.answered_at, r.id`
+
+func readReplacedWords(db *gorm.DB, surveyID, home string) ([]doorAnswer, error) {
+	return store.All[doorAnswer](db, "the replaced remarks of survey "+surveyID, replacedByDoor,
+		map[string]any{"survey": surveyID, "home": home})
+}
+
+// mergeDoors puts each replaced response before the first row of its home in doors, or at the end if there is none.
+func mergeDoors(doors, replaced []doorAnswer) []doorAnswer {
+	byHome := slicex.GroupBy(replaced, func(d doorAnswer) string { return d.PropertyID })
+	all := make([]doorAnswer, 0, len(doors)+len(replaced))
+	for _, d := range doors {
+		all = append(all, byHome[d.PropertyID]...)
+		all = append(all, d)
+		delete(byHome, d.PropertyID)
+	}
+	return append(all, slicex.Filter(replaced, func(d doorAnswer) bool { return byHome[d.PropertyID] != nil })...)
 }
 
 // readDoorAnswers returns a survey's homes in the order of their addresses: one row for each response, and one for a

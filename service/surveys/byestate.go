@@ -26,7 +26,8 @@ type EstateSurvey struct {
 
 	// Consent counts the answers on consent to renewal (改造意愿). Consent and the following fields are set only once the
 	// survey has its result.
-	Consent *ConsentCount
+	Consent   *ConsentCount
+	IsDoubted bool // an answer from the estate is in doubt (待核实), so Consent gives no verdict yet
 	// Grades holds the answer counts of the question Rated, grouped by satisfaction. It is zero if the survey's results
 	// are withheld, or if the options' labels contradict the satisfaction levels assigned to the options.
 	Grades        opinion.GradeCount
@@ -121,7 +122,8 @@ func (s *Service) ListByEstate(tx *gorm.DB, estateIDs []string) (map[string][]Es
 	if err := s.addEstatesAndTallies(tx, estateIDs, asked, closed); err != nil {
 		return nil, err
 	}
-	return groupByEstate(estateIDs, slices.DeleteFunc(asked, (*askedSurvey).isUnplaced)), nil
+	byEstate := groupByEstate(estateIDs, slices.DeleteFunc(asked, (*askedSurvey).isUnplaced))
+	return byEstate, s.markDoubted(tx, byEstate)
 }
 
 // ListRated returns, by estate ID, the closed surveys that cover the whole estate and can yield a satisfaction rate

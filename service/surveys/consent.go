@@ -28,6 +28,7 @@ type PlaceConsent struct {
 	EstateID, Label string
 	Homes           int64
 	IsFinal         bool // the survey is closed and the place is a whole estate, so the count is decisive
+	IsDoubted       bool // an answer is in doubt (待核实), so even a final count gives no verdict yet
 	CanAgree        bool // agreement in this survey counts as the estate's consent; see Survey.CanGiveConsent
 }
 
@@ -43,6 +44,12 @@ type ConsentResults struct {
 // renewal (改造意愿题), or -1 if there is none.
 func markedConsent(questions []opinion.Question) int {
 	return slices.IndexFunc(questions, func(q opinion.Question) bool { return q.Consent })
+}
+
+// AsksConsent reports whether a survey has a consent question (改造意愿题).
+func AsksConsent(v *model.Survey) (bool, error) {
+	questions, err := Questions(v)
+	return markedConsent(questions) >= 0, err
 }
 
 // countFinalConsent counts an estate's answers on consent to the renewal (改造意愿) in a closed survey. f is the estate's
@@ -97,6 +104,11 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 		figure := door.Figure(i)
 		out.ByStaff, _ = figure.CountConsent()
 	}
+	doubts, err := s.listDoubts(s.DB.Read(ctx), v)
+	if err != nil {
+		return nil, err
+	}
+	out.Whole.IsDoubted = len(doubts) > 0
 	if !isWide(v) {
 		return out, nil
 	}
@@ -106,6 +118,9 @@ func (s *Service) ReadConsent(ctx context.Context, r *Results, by Slicing) (*Con
 		}
 	}
 	out.Estates, err = readEstateConsents(s.DB.Read(ctx), r, i, isClosed)
+	for i, e := range out.Estates {
+		out.Estates[i].IsDoubted = hasDoubt(doubts, v.ID, e.EstateID)
+	}
 	return out, err
 }
 

@@ -23,6 +23,8 @@ func (p PlaceConsent) Verdict() string {
 	switch {
 	case !p.IsFinal:
 		return ""
+	case p.IsDoubted:
+		return "有回答待核实"
 	case p.IsHidden:
 		return "不公布，不计入改造意愿"
 	case isAgreed && p.CanAgree:

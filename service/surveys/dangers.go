@@ -81,6 +81,7 @@ func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHom
 // still check a danger (险情) mentioned in a free-text answer to that survey.
 const ownHomesWithTask = `SELECT h.survey_id, h.property_id FROM (
 SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @resident
+UNION SELECT survey_id, property_id FROM replaced_responses WHERE resident_id = @resident
 UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident) a
 CROSS JOIN survey_homes h ON h.survey_id = a.survey_id AND h.property_id = a.property_id
 WHERE h.danger_at IS NOT NULL AND h.estate_id = @estate ORDER BY h.survey_id, h.property_id`

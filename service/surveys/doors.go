@@ -4,6 +4,8 @@ import (
 	"context"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
@@ -83,8 +85,7 @@ func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.S
 	if q.Door == "" {
 		return registry.PageOfDoors[Door](s.DB.Read(ctx), l, q)
 	}
-	estateIDs, err := store.All[string](s.DB.Read(ctx), "the estates of survey "+v.ID,
-		"SELECT DISTINCT estate_id FROM survey_homes WHERE survey_id = ?", v.ID)
+	estateIDs, err := listEstates(s.DB.Read(ctx), v.ID)
 	if err != nil {
 		return nil, 0, err
 	}
@@ -93,4 +94,9 @@ func (s *Service) readDoors(ctx context.Context, caller model.Caller, v *model.S
 		doors[0].Certain = found[0].Certain
 	}
 	return doors, int64(len(found)), err
+}
+
+func listEstates(db *gorm.DB, surveyID string) ([]string, error) {
+	return store.All[string](db, "the estates of survey "+surveyID,
+		"SELECT DISTINCT estate_id FROM survey_homes WHERE survey_id = ?", surveyID)
 }

@@ -2,42 +2,34 @@ package surveys
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"slices"
 
-	"gongdi/internal/fault"
+	"gorm.io/gorm"
+
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/rule/opinion"
 )
 
-var errNothingToDeny = fault.New(fault.Conflict, "nothing_to_deny", "工作人员没有替这一户填过改造意愿，或者业主已经自己改过了")
-
-// FindDeniable returns the survey answer on consent to renewal (改造意愿) that staff entered for one of the caller's homes.
-// The owner can then say that it is not theirs (不是我答的), even after the survey closed. propertyID may be empty if there
-// is only one such answer.
-func (s *Service) FindDeniable(ctx context.Context, caller model.Caller, surveyID,
-	propertyID string) (GivenAnswers, error) {
-	v, err := s.FindForResident(ctx, caller, surveyID)
-	if errors.Is(err, fault.ErrNotFound) {
-		err = fault.InvalidField("body.survey_id", "没有问过您家这份问卷")
+// ReadEnteredConsent returns, as the text shown to an owner, how the survey response that the act stands for
+// answered the consent question. It returns "" if the response was taken back or erased.
+func (s *Service) ReadEnteredConsent(db *gorm.DB, a *model.Act) (string, error) {
+	const query = `SELECT answers FROM survey_responses r WHERE r.id = @response AND ` + EntryID + ` = @entry
+UNION ALL SELECT answers FROM replaced_responses WHERE id = @entry`
+	text, err := store.Value[string](db, "entry "+a.ID, query, map[string]any{"response": a.PaperID, "entry": a.ID})
+	if err != nil || text == "" || text == noAnswers {
+		return "", err
 	}
+	v, err := readSurvey(db, surveyByID, a.SurveyID)
 	if err != nil {
-		return GivenAnswers{}, err
+		return "", err
 	}
-	given, err := s.ListOwnResponses(ctx, caller, v)
-	given = slices.DeleteFunc(given, func(g GivenAnswers) bool {
-		return g.EnteredConsent == "" || propertyID != "" && g.PropertyID != propertyID
-	})
-	switch {
-	case err != nil:
-		return GivenAnswers{}, err
-	case len(given) == 0:
-		return GivenAnswers{}, errNothingToDeny
-	case len(given) > 1:
-		return GivenAnswers{}, fault.InvalidField("body.property_id", "您绑定了不止一户，请选择是哪一户")
+	questions, err := Questions(v)
+	if err != nil {
+		return "", err
 	}
-	return given[0], nil
+	answers, err := opinion.Decode(text)
+	return sayConsent(&questions[markedConsent(questions)], answers), err
 }
 
 // CountEnteredConsents counts the responses from one estate that staff entered in a non-anonymous survey, and that

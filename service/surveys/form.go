@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -95,6 +96,15 @@ func (f FilledForm) Validate(v *model.Survey) ([]opinion.Question, opinion.Answe
 	}
 	answers, findings := opinion.CheckAnswers(questions, f.Answers, f.Ticked)
 	return questions, answers, refuseFindings(findings)
+}
+
+// validateFilled is Validate for a form that is handed in by itself, without a ballot. It refuses an empty one.
+func (f FilledForm) validateFilled(v *model.Survey) ([]opinion.Question, opinion.Answers, error) {
+	questions, answers, err := f.Validate(v)
+	if err == nil && len(answers) == 0 {
+		err = fault.InvalidField("body.answers", "一题也没有填，请至少回答一题")
+	}
+	return questions, answers, err
 }
 
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"

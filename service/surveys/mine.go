@@ -84,9 +84,11 @@ type GivenAnswers struct {
 	At         *time.Time      `json:"answered_at,omitempty"`
 
 	EnteredConsent string `json:"entered_consent,omitempty" example:"同意" doc:"for an owner: the answer to the consent question, in Chinese, in a response that staff entered or accepted"`
-	CaseID         string `json:"complaint_id,omitempty" doc:"the id of the case in which the caller denies the answer in entered_consent; see survey_id in POST /complaints"`
 	Accepted       bool   `json:"accepted,omitempty" doc:"true if entered_consent comes from an unverified resident's answer that staff accepted"`
-	EnteredID      string `json:"-"` // ID of the response that staff entered
+	EnteredID      string `json:"-"` // the EntryID of the response that staff entered
+
+	EntryID      string            `json:"entry_id,omitempty" doc:"the id of the entry with which the caller can deny the answer in entered_consent; see GET /me/entries"`
+	DenialStatus model.DoubtStatus `json:"denial_status,omitempty" enum:"@doubt_status" doc:"the status of that denial, once an owner has made it"`
 }
 
 // ListOwnResponses returns, for each of a resident's homes in a survey, whether it has answered. Unless the survey is
@@ -160,7 +162,7 @@ func (s *Service) describeResponse(db *gorm.DB, g *GivenAnswers, row *model.Surv
 			return err
 		}
 		g.EnteredConsent = sayConsent(&questions[i], answers)
-		g.EnteredID = row.ID
+		g.EnteredID = entryIDOf(row)
 		g.Accepted = row.Channel == model.SurveyAccepted
 	}
 	return nil

@@ -33,12 +33,9 @@ func (s *Service) AddPaper(ctx context.Context, caller model.Caller, v *model.Su
 		if err := recordPapers(tx, held); err != nil {
 			return "", err
 		}
-		_, answers, err := form.Validate(v)
+		_, answers, err := form.validateFilled(v)
 		if err != nil {
 			return "", err
-		}
-		if len(answers) == 0 {
-			return "", fault.InvalidField("body.answers", "一题也没有填，没有录入")
 		}
 		came, err := readTurnout(tx, v.ID)
 		if err != nil {

@@ -15,16 +15,17 @@ import (
 	"gongdi/service/support/messages"
 )
 
+// floorGroup is the SQL expression for the floor band of a home p: 1 or lower, 2-3, 4-5, 6+ or unknown. The need for a
+// lift depends on the floor.
+const floorGroup = `CASE WHEN COALESCE(p.floor_physical, p.floor) IS NULL THEN 'unknown'
+WHEN COALESCE(p.floor_physical, p.floor) <= 1 THEN '1' WHEN COALESCE(p.floor_physical, p.floor) <= 3 THEN '2-3'
+WHEN COALESCE(p.floor_physical, p.floor) <= 5 THEN '4-5' ELSE '6+' END`
+
 // takeHomes is an SQL statement that copies the homes that a survey covers into survey_homes. It ends in WHERE, so a
-// condition that selects the homes must be appended. It puts each home in a floor band (1 or lower, 2-3, 4-5, 6+,
-// unknown), because the need for a lift depends on the floor.
+// condition that selects the homes must be appended.
 const takeHomes = `INSERT INTO survey_homes (survey_id, property_id, estate_id, building_id, unit_id, floor_group,
 visit, visited_by, visited_at)
-SELECT ?, p.id, p.estate_id, p.building_id, p.unit_id,
-CASE WHEN COALESCE(p.floor_physical, p.floor) IS NULL THEN 'unknown' WHEN COALESCE(p.floor_physical, p.floor) <= 1
-THEN '1'
-WHEN COALESCE(p.floor_physical, p.floor) <= 3 THEN '2-3' WHEN COALESCE(p.floor_physical, p.floor) <= 5 THEN '4-5'
-ELSE '6+' END, '', '', NULL
+SELECT ?, p.id, p.estate_id, p.building_id, p.unit_id, ` + floorGroup + `, '', '', NULL
 FROM properties p JOIN estates e ON e.id = p.estate_id WHERE `
 
 // homesAsked holds the SQL condition that selects the properties in a standalone survey's audience by their use. If it
@@ -35,8 +36,8 @@ var homesAsked = map[model.SurveyUnit]string{
 	model.PerPerson:    registry.NotAccessory + " AND ",
 }
 
-// Publish publishes a draft survey and fixes the list of homes that it covers. The audience is notified once the survey
-// opens.
+// Publish publishes a draft survey and stores the list of homes that it covers. The audience is notified once the
+// survey opens.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (*model.Survey, error) {
 	return s.changeSurvey(ctx, caller, id, "publish", s.publishDraft)
 }
@@ -77,6 +78,9 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 		}
 		if v.MotionID != "" {
 			return ErrWithMotion.WithExtra("motion_id", v.MotionID)
+		}
+		if err := s.checkNoMatters(tx, v); err != nil {
+			return err
 		}
 		now := s.Now()
 		v.ClosedAt = &now

@@ -25,6 +25,7 @@ type Remark struct {
 	Words        []string `json:"words" doc:"the free-text answers, in the order of their questions"`
 	Danger       bool     `json:"danger,omitempty" doc:"true if the free-text answers may describe a danger (险情)"`
 	Waiting      bool     `json:"waiting,omitempty" doc:"true if this is an unverified resident's answer that awaits a decision; such an answer is listed only for a danger and has no grade"`
+	Replaced     bool     `json:"replaced,omitempty" doc:"true if the response no longer counts, and is listed because nobody had read its words by then; it has no grade"`
 	CaseID       string   `json:"complaint_id,omitempty" doc:"the id of the case that the author or a clerk filed from this remark"`
 	CaseNumber   string   `json:"complaint_number,omitempty"`
 	Digest       string   `json:"digest,omitempty" doc:"a hash that identifies the remark's text; send it as digest when deciding on the remark"`
@@ -37,7 +38,7 @@ type Remark struct {
 	AuthorID      string    `json:"-"` // empty for a paper
 	IsOwnersPaper bool      `json:"-"`
 	homeHasTask   bool
-	responseID    string // empty for a waiting answer
+	responseID    string // empty for a waiting or replaced answer
 }
 
 // Remarks is a page of the survey responses that express dissatisfaction or have free text. Those that mention a danger
@@ -114,9 +115,9 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 
 // readWritten returns a Remark for every response to a survey, even a response without free text or a satisfaction
 // grade. It also returns a Remark without text for every home that has not responded. An unverified resident's
-// undecided answer is included only if it mentions a danger (险情). A non-empty home limits the result to that home.
+// undecided answer is included only if it mentions a danger (险情), and a replaced response only if its words were unread.
+// A non-empty home limits the result to that home.
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
-	graded := findGraded(questions)
 	waiting, err := s.ReadWaiting(db, surveyID)
 	if err != nil {
 		return nil, err
@@ -125,8 +126,12 @@ func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []op
 	if err != nil {
 		return nil, err
 	}
+	replaced, err := readReplacedWords(db, surveyID, home)
+	if err != nil {
+		return nil, err
+	}
 	var all []Remark
-	for _, d := range doors {
+	for _, d := range mergeDoors(doors, replaced) {
 		for _, form := range waiting[d.PropertyID] {
 			if r := d.newRemark(questions, form.Answers, form.AnsweredAt); r.Danger {
 				r.Waiting = true
@@ -134,21 +139,33 @@ func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []op
 				all = append(all, r)
 			}
 		}
-		var answers opinion.Answers
-		if d.ID != "" {
-			if answers, err = s.answersOf(&d.SurveyResponse); err != nil {
-				return nil, err
-			}
+		delete(waiting, d.PropertyID) // A home may have further rows.
+		r, err := s.readDoorRemark(questions, &d)
+		if err != nil {
+			return nil, err
 		}
-		r := d.newRemark(questions, answers, d.AnsweredAt)
-		r.AuthorID = d.AuthorID
-		r.IsOwnersPaper = d.Channel == model.SurveyAtDoor && d.Relation == model.RelationOwner
-		r.responseID = d.ID
-		r.UnreadKey = newUnreadKey(&d.SurveyResponse)
-		r.setGrade(graded, answers)
 		all = append(all, r)
 	}
 	return all, nil
+}
+
+func (s *Service) readDoorRemark(questions []opinion.Question, d *doorAnswer) (_ Remark, err error) {
+	var answers opinion.Answers
+	if d.ID != "" {
+		if answers, err = s.answersOf(&d.SurveyResponse); err != nil {
+			return Remark{}, err
+		}
+	}
+	r := d.newRemark(questions, answers, d.AnsweredAt)
+	r.AuthorID = d.AuthorID
+	r.IsOwnersPaper = d.Channel == model.SurveyAtDoor && d.Relation == model.RelationOwner
+	r.UnreadKey = newUnreadKey(&d.SurveyResponse)
+	r.Replaced = d.IsReplaced
+	if !r.Replaced {
+		r.responseID = d.ID
+		r.setGrade(findGraded(questions), answers)
+	}
+	return r, nil
 }
 
 func (r *Remark) setGrade(graded opinion.Question, answers opinion.Answers) {

@@ -232,7 +232,11 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 
 // saveResponse validates a form and stores it as a household's or person's response to a non-anonymous survey.
 func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyResponse, f FilledForm) error {
-	questions, answers, err := f.Validate(v)
+	validate := f.validateFilled
+	if row.Channel == model.SurveyAccepted { // Earlier releases let an empty answer wait, and it must not fail its batch.
+		validate = f.Validate
+	}
+	questions, answers, err := validate(v)
 	if err != nil {
 		return err
 	}

@@ -42,6 +42,8 @@ type Hooks struct {
 	// FindReports is a hook that returns the ids of the cases that a resident has filed in a home's estate since the given
 	// time, and that contain all of texts.
 	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)
+	// ListDoubted is a hook that returns the open doubts (待核实) about survey answers in the given estates.
+	ListDoubted func(db *gorm.DB, estateIDs []string) ([]model.Doubt, error)
 }
 
 // Errors that reject an operation on a survey.

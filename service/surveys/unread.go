@@ -16,7 +16,8 @@ import (
 )
 
 // flagRemark sets row.UnreadSince if the response belongs in the survey's list of remarks. A response that repeats the
-// grade and words of earlier, the one that it replaces, inherits that one's state. earlier is nil for a first response.
+// grade and words of earlier, the one that it replaces, inherits that one's state. A first response replaces a
+// row whose ID is empty.
 func (s *Service) flagRemark(v *model.Survey, row, earlier *model.SurveyResponse) error {
 	row.UnreadSince = nil
 	if !isReadByDoor(v) {
@@ -32,7 +33,7 @@ func (s *Service) flagRemark(v *model.Survey, row, earlier *model.SurveyResponse
 		return err
 	}
 	row.UnreadSince = new(row.UpdatedAt)
-	if earlier == nil {
+	if earlier.ID == "" {
 		return nil
 	}
 	before, err := s.readRemark(questions, earlier)
@@ -40,6 +41,25 @@ func (s *Service) flagRemark(v *model.Survey, row, earlier *model.SurveyResponse
 		row.UnreadSince = earlier.UnreadSince
 	}
 	return err
+}
+
+// losesUnreadWords reports whether earlier has words that no clerk has read and that row, its successor, lacks.
+func (s *Service) losesUnreadWords(v *model.Survey, earlier, row *model.SurveyResponse) (bool, error) {
+	if earlier.UnreadSince == nil {
+		return false, nil
+	}
+	asked, err := Questions(v)
+	if err != nil {
+		return false, err
+	}
+	questions := listReadByDoor(asked)
+	before, err := s.readRemark(questions, earlier)
+	if err != nil {
+		return false, err
+	}
+	after, err := s.readRemark(questions, row)
+	isLost := func(text string) bool { return !slices.Contains(after.Words, text) }
+	return slices.ContainsFunc(before.Words, isLost), err
 }
 
 // readRemark returns the grade and the words of a response.
@@ -59,7 +79,7 @@ func newUnreadKey(row *model.SurveyResponse) string {
 }
 
 // MarkRemarksRead records that a clerk has been through the remarks with the given Remark.UnreadKey values. A response
-// that has changed since it was listed stays unread.
+// that has replaced a listed one stays unread.
 func (s *Service) MarkRemarksRead(ctx context.Context, caller model.Caller, v *model.Survey, keys []string) error {
 	if !isReadByDoor(v) {
 		return errNotByDoor
@@ -82,18 +102,25 @@ func (s *Service) MarkRemarksRead(ctx context.Context, caller model.Caller, v *m
 
 // markRead marks the response with the given Remark.UnreadKey as read, and returns the number of rows changed.
 func markRead(tx *gorm.DB, surveyID, key string) (int64, error) {
-	const mark = `UPDATE survey_responses SET unread_since = NULL
-WHERE id = ? AND version = ? AND survey_id = ? AND unread_since IS NOT NULL`
+	const isUnread = " = ? AND version = ? AND survey_id = ? AND unread_since IS NOT NULL"
 	id, number, _ := strings.Cut(key, ".")
 	version, err := strconv.Atoi(number)
 	if err != nil {
 		return 0, fault.InvalidField("body.unread_keys", "没有这条留言，请重新查看")
 	}
-	done := tx.Exec(mark, id, version, surveyID)
-	if done.Error != nil {
-		return 0, fmt.Errorf("mark a remark of survey %s as read: %w", surveyID, done.Error)
+	for _, mark := range []string{
+		"UPDATE survey_responses SET unread_since = NULL WHERE id" + isUnread,
+		"UPDATE replaced_responses SET unread_since = NULL WHERE response_id" + isUnread,
+	} {
+		done := tx.Exec(mark, id, version, surveyID)
+		if done.Error != nil {
+			return 0, fmt.Errorf("mark a remark of survey %s as read: %w", surveyID, done.Error)
+		}
+		if done.RowsAffected > 0 {
+			return done.RowsAffected, nil
+		}
 	}
-	return done.RowsAffected, nil
+	return 0, nil
 }
 
 // BackfillUnread is a data upgrade that marks remarks as unread, unless they have become cases. It covers the surveys

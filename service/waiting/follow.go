@@ -96,14 +96,15 @@ func isRefusal(err error) bool {
 
 // findEnd returns the final state of an unverified resident's answer to a poll or survey that no clerk has decided, or
 // "" if the answer can still wait.
-//   - The answer lapses if the time for accepting it has passed, or if the home has left the voter roll.
+//   - The answer lapses if the time for accepting it has passed, or if the home has left the voter roll or survey.
 //   - It is refused if staff refused the resident's request to link their account to the home (绑定申请), or a change
 //     record (变更登记) ended that request.
 //   - It is withdrawn if that request ended in another way.
 func findEnd(a *answer, c *binding.Claimant) model.AnswerState {
 	hasLeftRoll := a.MotionID != "" && a.VoterID == ""
+	hasLeftSurvey := a.SurveyID != "" && !a.IsInSurvey
 	switch {
-	case !a.IsInTime, hasLeftRoll:
+	case !a.IsInTime, hasLeftRoll, hasLeftSurvey:
 		return model.AnswerLapsed
 	case c.Request.Status == model.BindingRejected, c.Request.EndingID != "":
 		return model.AnswerRefused
@@ -154,14 +155,15 @@ func (s *Service) WithdrawAll(tx *gorm.DB, residentID string) error {
 }
 
 // ReviewImpostor runs when an account is unlinked from homes (解绑) because it belongs to an impostor. The account may
-// have answered polls or surveys for those homes while unverified. For each such answer that a clerk accepted, it
+// have answered polls for those homes while unverified. For each such answer that a clerk accepted, it
 // creates a task to check the answer with the real owner. It skips answers that were overridden since, for example
 // retracted by staff.
 func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 	if r.Cause != binding.CauseNotThePerson {
 		return nil
 	}
-	answers, err := s.readAnswers(r.Tx, "w.resident_id IN @key AND +w.state = 'accepted'", d.Accounts)
+	answers, err := s.readAnswers(r.Tx, "w.resident_id IN @key AND +w.state = 'accepted' AND +w.survey_id = ''",
+		d.Accounts)
 	if err != nil {
 		return err
 	}
@@ -170,9 +172,6 @@ func (s *Service) ReviewImpostor(r *endings.Run, d *registry.Departure) error {
 			continue
 		}
 		link := "/motions/" + a.MotionID
-		if a.SurveyID != "" {
-			link = "/surveys/" + a.SurveyID
-		}
 		if err := r.AddTask("该账号替"+a.Label+"回答过“"+a.Title+"”并已计入，请向业主核实；尚未结束的可以撤回", link); err != nil {
 			return err
 		}

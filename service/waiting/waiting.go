@@ -69,6 +69,7 @@ type answer struct {
 	registry.Place
 	Label, Title string
 	VoterID      string // the home's voter in a poll; empty if the home is no longer on the voter roll
+	IsInSurvey   bool   // false in a poll, and if the home has left the survey's audience
 	IsInTime     bool
 	IsOverridden bool
 	IsAnswered   bool // the home has a counted or pending answer that this one does not outrank
@@ -81,7 +82,7 @@ type answer struct {
 const (
 	answerColumns = "w.*, " + registry.EstateColumns + `, p.label, COALESCE(m.title, q.title) AS title,
 COALESCE(rv.id, '') AS voter_id, ` + answercount.IsInTime + ` AS is_in_time,
-` + answercount.IsOverridden + ` AS is_overridden,
+` + answercount.IsOverridden + ` AS is_overridden, ` + answercount.IsInSurvey + ` AS is_in_survey,
 (COALESCE(` + answercount.VoterHasAnswer + `, 0) OR ` + answercount.HomeHasResponse + `) AS is_answered,
 EXISTS (SELECT 1 FROM waiting_answers o WHERE o.state = 'waiting' AND o.property_id = p.id AND o.id <> w.id
 AND +o.motion_id = w.motion_id AND +o.survey_id = w.survey_id) AS has_rival,

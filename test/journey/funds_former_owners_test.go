@@ -179,7 +179,7 @@ func TestAnEnteredSurveyAnswerIsReadOnlyByTheOwnersOfItsTime(t *testing.T) {
 		w.passOn(0, "sale", "戊")
 		buyer := w.bindByDocument(0, "戊")
 		read(buyer).Has(`"answered":true`).Lacks(shown)
-		w.Post(buyer, "/api/v1/complaints", object{"survey_id": id}).Code(409, "nothing_to_deny")
+		w.Post(buyer, ownEntries+"/"+w.Get(w.clerk, staffHomes+w.home(0)+"/entries").Text("items", 0, "id")+"/denial", nil).Want(404)
 		w.Get(seller, "/api/v1/surveys/"+id).Want(404)
 		w.revertLastEnding(0)
 		read(seller).Has(shown)

@@ -58,47 +58,58 @@ func TestAnOwnerDeniesTheConsentThatStaffEnteredAlsoAfterTheClose(t *testing.T) 
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstates(t, h, 6, 3)
-		const path = "/api/v1/complaints"
+		second := e.Staff(model.RoleStreet, apitest.Street)
 		owner := e.bind("owner", e.homes[0][0], "owner")
 		e.bind("owner", e.homes[0][1], "owner")
 		tenant := e.bind("tenant", e.homes[0][0], "tenant")
 		herself := e.bind("herself", e.homes[0][5], "owner")
 		id := e.askCommunity(false)
-		denial := object{"survey_id": id, "property_id": e.homes[0][0]}
-		e.Post(owner, path, denial).Code(409, "nothing_to_deny")
-		e.enterForms(id, 0, "yyyy-")
+		own := "/api/v1/surveys/" + id
+		e.Get(owner, own).Want(200).Lacks("entry_id")
+		e.enterForms(id, 0, "yyyn")
 		e.enterForms(id, 1, "yyy")
-		e.Put(herself, "/api/v1/surveys/"+id+"/response", object{"answers": object{"c": true}}).Want(200)
+		e.Put(herself, own+"/response", object{"answers": object{"c": true}}).Want(200)
 		e.closeSurvey(id)
+		e.wantAgreement(e.ids[0], "survey passed 同意 4/6 户")
 		e.Get(owner, "/api/v1/inbox").Want(200).Has("不是您家答的，可以告诉街道")
+		e.Get(owner, ownEntries).Want(200).Has(`"act":"answer"`, `"says":"是"`, id)
 
-		e.Post(tenant, path, denial).Code(409, "nothing_to_deny")
-		e.Post(herself, path, denial).Code(409, "nothing_to_deny")
-		e.Post(herself, path, object{"survey_id": id}).Code(409, "nothing_to_deny")
-		e.Post(owner, path, object{"survey_id": id}).Want(422).Has("body.property_id")
-		e.Post(owner, path, object{"survey_id": "unknown"}).Want(422).Has("body.survey_id")
-		filed := e.Post(owner, path, denial).Want(201).Text("id")
-		e.Post(owner, path, denial).Code(409, "objected_before")
-		own := e.Get(owner, "/api/v1/surveys/"+id).Want(200)
-		wantAt(t, own, filed, "my_responses", 0, "complaint_id")
-		wantAt(t, own, nil, "my_responses", 1, "complaint_id")
-		e.Post(owner, path, object{"survey_id": id, "property_id": e.homes[0][1], "text": "那几天我在外地"}).Want(201)
-
-		e.Get(e.clerk, cases+filed).Want(200).Has(id, "改造意愿（是）不是我答的", "101")
-		e.Post(e.Staff(model.RoleCommunity, e.community), cases+filed+"/reveal", object{"reason": "核对"}).Want(200).
-			Has("不是我答的").Lacks("某人", "101\"")
-		if todo := counted(e.Get(e.clerk, staffAPI+"todo").Want(200)); todo["cases"] != 2 {
-			t.Errorf("the denials are not among the street's tasks: %v", todo)
+		denial := ownEntries + "/" + e.Get(owner, own).Want(200).Text("my_responses", 0, "entry_id") + "/denial"
+		for _, other := range []string{tenant, herself} {
+			e.Get(other, own).Want(200).Lacks("entry_id")
+			e.Post(other, denial, nil).Want(404)
 		}
-		answer := object{"text": "已上门核实", "direct": true}
-		e.Post(e.Staff(model.RoleCommunity, e.community), cases+filed+"/answer", answer).Code(403, "street_must_answer")
-		e.Post(e.clerk, cases+filed+"/answer", answer).Want(200)
+		first := e.Post(owner, denial, nil).Want(201).Text("id")
+		wantAt(t, e.Post(owner, denial, nil).Want(201), first, "id")
+		wantAt(t, e.Get(owner, own), "open", "my_responses", 0, "denial_status")
+		wantAt(t, e.Get(owner, own), nil, "my_responses", 1, "denial_status")
+		other := e.denyAnswer(owner, id, 1)
+		e.Get(second, staffAPI+"todo").Want(200).Has(`"code":"doubts"`)
+		e.wantAgreement(e.ids[0], "survey pending 进行中").Has("入户问卷有回答待核实")
+		e.wantAgreement(e.ids[1], "survey passed 同意 3/3 户")
+		results := e.Get(e.clerk, staffAPI+"surveys/"+id+"/results").Want(200)
+		wantAt(t, results, "有回答待核实", "consent", "estates", 0, "verdict")
+		wantAt(t, results, false, "consent", "estates", 0, "agreed")
+		wantAt(t, results, true, "consent", "estates", 1, "agreed")
 
-		e.wantAgreement(e.ids[0], "survey passed 同意 5/6 户")
+		scan := func() string { return e.Upload(second, staffAPI+"files", "a.png", photo(t)).Want(201).Text("id") }
+		e.decideDoubt(e.clerk, first, "stands", e.paperPicture(t)).Code(403, "doubt_needs_impartial")
+		e.decideDoubt(second, first, "stands").Want(422).Has("body.file_ids")
+		e.decideDoubt(second, first, "stands", scan()).Want(200)
+		e.Post(owner, denial, nil).Code(409, "denial_decided")
+		e.wantAgreement(e.ids[0], "survey pending 进行中")
+		struck := e.strikeTogether(second, other).Text("ending", "id")
+		e.wantAgreement(e.ids[0], "survey passed 同意 3/6 户")
 		summary := staffAPI + "estates/" + e.ids[0] + "/consent"
-		wantPrinted(t, e.Get(e.clerk, summary+".pdf"), "5份回答中，由工作人员代为录入4份", "有2户业主提出过")
-		if rows := fmt.Sprint(table(t, e.Get(e.clerk, summary+".xlsx").Want(200).Raw, "说明")); !strings.Contains(rows, "代为录入 4 份") {
+		wantPrinted(t, e.Get(e.clerk, summary+".pdf"), "4份回答中，由工作人员代为录入3份", "有2户业主提出过", "有1户的回答经核实作废")
+		if rows := fmt.Sprint(table(t, e.Get(e.clerk, summary+".xlsx").Want(200).Raw, "说明")); !strings.Contains(rows, "代为录入 3 份") {
 			t.Errorf("the workbook says %s", rows)
 		}
+
+		e.Post(e.clerk, staffAPI+"endings/"+struck+"/revert", object{"reason": "找到了原件"}).Want(200)
+		e.Post(second, staffAPI+"endings/"+struck+"/confirm", nil).Want(200)
+		e.wantAgreement(e.ids[0], "survey pending 进行中")
+		e.decideDoubt(second, other, "stands", scan()).Want(200)
+		e.wantAgreement(e.ids[0], "survey passed 同意 4/6 户")
 	})
 }

@@ -134,3 +134,20 @@ func (e *smallEstates) enterForms(survey string, estate int, marks string) {
 func (e *smallEstates) closeSurvey(id string) {
 	e.Post(e.clerk, staffAPI+"surveys/"+id+"/close", nil).Want(200)
 }
+
+// denyAnswer has an owner deny what staff entered for the i-th of her homes in a survey, and returns the doubt's id.
+func (s *street) denyAnswer(token, survey string, i int) string {
+	s.T.Helper()
+	entry := s.Get(token, "/api/v1/surveys/"+survey).Want(200).Text("my_responses", i, "entry_id")
+	return s.Post(token, ownEntries+"/"+entry+"/denial", nil).Want(201).Text("id")
+}
+
+// wantConsentCount compares the homes that agree, that take part and that are asked, as in "3 4 6".
+func (s *street) wantConsentCount(survey, want string) {
+	s.T.Helper()
+	got := s.Get(s.clerk, staffAPI+"surveys/"+survey+"/results").Want(200)
+	count := fmt.Sprint(got.At("consent", "agree"), got.At("consent", "participating"), got.At("consent", "homes"))
+	if count != want {
+		s.T.Errorf("the consent's count is %s, want %s", count, want)
+	}
+}

@@ -92,6 +92,7 @@ func TestARemarkFromAPhoneBecomesHerCaseOnce(t *testing.T) {
 		d.write(owner, "楼道的灯不亮")
 		unread := object{"outcome": "case", "digest": d.list().Lacks("complaint_id").Text("items", 0, "digest")}
 		wantAt(t, d.post(d.community, 3, read), id, "complaint_id")
+		d.markRead(d.list()) // words that were read leave the list with their answer
 		d.write(owner, "楼道的灯都不亮")
 		d.post(d.community, 3, unread).Code(409, "no_such_remark")
 		wantAt(t, d.Get(owner, "/api/v1/complaints/"+d.makeCase(3)), "楼道的灯都不亮", "text")
@@ -195,6 +196,7 @@ func TestADangersTaskLastsUntilThatRemarkIsACaseOrNoDanger(t *testing.T) {
 
 		// A case of the words that replaced a danger is not that danger's case.
 		d.typeRemark(0, "owner", gasRemark)
+		d.markRead(d.list())
 		d.typeRemark(0, "owner", roofRemark)
 		d.makeCase(0)
 		d.wantDangerTasks("1")

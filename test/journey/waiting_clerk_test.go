@@ -317,7 +317,7 @@ func TestASurveysAnswersAreAcceptedForThirtyDaysUntilItsResultsArePublic(t *test
 		estate := staffAPI + "estates/" + w.estates["变迁里"]
 		w.Get(w.clerk, estate+"/way").Lacks(`"passed"`)
 		w.decide("accept", "accepted accepted accepted accepted accepted", all[:5]...)
-		w.Get(w.clerk, estate+"/way").Has(`"outcome":"passed"`, `"agree_heads":5`)
+		w.Get(w.clerk, estate+"/way").Lacks(`"passed"`) // the sixth answer still waits
 		owner := w.Resident("owner")
 		w.Get(owner, "/api/v1/inbox").Has("有人用手机替您家填了改造意愿").Lacks("可以自己改")
 		w.Get(owner, "/api/v1/surveys/"+id).Has(`"entered_consent"`, `"accepted":true`)
@@ -327,6 +327,7 @@ func TestASurveysAnswersAreAcceptedForThirtyDaysUntilItsResultsArePublic(t *test
 
 		w.Wait(24 * time.Hour)
 		w.logStaffIn()
+		w.Get(w.clerk, estate+"/way").Has(`"outcome":"passed"`, `"agree_heads":5`)
 		w.wantList()
 		w.decide("accept", "too_late", all[5])
 		wantPrinted(t, w.Get(w.clerk, estate+"/consent.pdf"), "代为录入0份", "核对后计入5份", "未核对的1份")

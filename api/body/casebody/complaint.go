@@ -104,7 +104,7 @@ type CaseBody struct {
 	OwnCaseID       string `json:"own_case_id,omitempty" doc:"for a joined case: the id of the caller's own case that was merged (并案) into this one"`
 	LiftPlanID      string `json:"lift_plan_id,omitempty" doc:"the id of the lift plan to which an owner objects"`
 	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the id of the outside record (线下登记) to which an owner objects"`
-	SurveyID        string `json:"survey_id,omitempty" doc:"the id of the survey in which an owner denies the consent that staff entered"`
+	SurveyID        string `json:"survey_id,omitempty" doc:"in a case from a release up to 0.8.0: the id of the survey in which an owner denied the consent that staff entered"`
 
 	Unchecked *UncheckedReports `json:"unchecked,omitempty" doc:"an open case's reports that have only a recording or photos; present until a clerk has said whether the case is a danger"`
 }

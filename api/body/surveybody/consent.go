@@ -20,7 +20,7 @@ type PlaceConsentBody struct {
 	Agree         *int64                `json:"agree,omitempty"`
 	AgreeRate     *quantity.BasisPoints `json:"agree_bp,omitempty" doc:"agree as a share of participating, in basis points"`
 	HasQuorum     bool                  `json:"has_quorum,omitempty" doc:"true if at least two thirds of the homes answered the consent question; omitted if participating is hidden"`
-	Agreed        bool                  `json:"agreed" doc:"true if the survey is closed, at least two thirds of the estate's homes took part, at least two thirds of those agreed, and the answers count as consent (see the survey's warnings)"`
+	Agreed        bool                  `json:"agreed" doc:"true if the survey has its result, no answer is in doubt, at least two thirds of the estate's homes took part, at least two thirds of those agreed, and the answers count as consent (see the survey's warnings)"`
 	Verdict       string                `json:"verdict,omitempty" example:"同意改造" doc:"the outcome in Chinese; returned for a whole estate once the survey is closed"`
 }
 
@@ -45,7 +45,7 @@ func NewSurveyConsent(c *surveys.ConsentResults) *SurveyConsentBody {
 func newPlaceConsent(p surveys.PlaceConsent) PlaceConsentBody {
 	hasQuorum, isAgreed := opinion.DecideConsent(p.Homes, p.Participating, p.Agree)
 	body := PlaceConsentBody{EstateID: p.EstateID, Label: p.Label, Homes: p.Homes,
-		Agreed: p.IsFinal && isAgreed && p.CanAgree, Verdict: p.Verdict()}
+		Agreed: p.IsFinal && !p.IsDoubted && isAgreed && p.CanAgree, Verdict: p.Verdict()}
 	if !p.IsHidden {
 		body.Participating = &p.Participating
 		body.Agree = &p.Agree

@@ -46,9 +46,11 @@ func (h *handlers) list(ctx context.Context, in *struct {
 	Status     model.DoubtStatus `query:"status" enum:"@doubt_status"`
 	PropertyID string            `query:"property_id" maxLength:"64"`
 	MotionID   string            `query:"motion_id" maxLength:"64" doc:"return only the doubts of this motion; for a motion of an assembly, give the assembly's id"`
+	SurveyID   string            `query:"survey_id" maxLength:"64"`
 	PlanID     string            `query:"lift_plan_id" maxLength:"64"`
 }) (*api.Body[api.List[doubts.DoubtView]], error) {
-	f := doubts.Filter{Status: in.Status, PropertyID: in.PropertyID, MotionID: in.MotionID, PlanID: in.PlanID}
+	f := doubts.Filter{Status: in.Status, PropertyID: in.PropertyID, MotionID: in.MotionID, PlanID: in.PlanID,
+		SurveyID: in.SurveyID}
 	return api.AnswerPage(h.Doubts.List(ctx, api.Caller(ctx), f, in.Offset(), in.PageSize))
 }
 

@@ -7,8 +7,10 @@ import (
 	"gongdi/api/body/noticebody"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
+	"gongdi/model/rule/way"
 	"gongdi/service/registry"
 	"gongdi/service/surveys"
 	"gongdi/service/waiting/answercount"
@@ -120,6 +122,17 @@ func (h *handlers) listSurveys(ctx context.Context,
 type surveyPageBody struct {
 	surveybody.OpenedSurvey
 	surveybody.WaitingCounts
+	OpenMatters []surveyMatterBody `json:"open_matters,omitempty" doc:"for a survey with a consent question: what its result waits for; it cannot be closed until there are none"`
+}
+
+type surveyMatterBody struct {
+	Code    way.MatterCode `json:"code" enum:"answers_waiting,denial_open,doubt_open"`
+	Count   int            `json:"count"`
+	Message string         `json:"message" example:"2 份手机作答等待核对"`
+}
+
+func newSurveyMatter(m way.Matter) surveyMatterBody {
+	return surveyMatterBody{Code: m.Code, Count: m.Count, Message: m.Message}
 }
 
 func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
@@ -133,7 +146,9 @@ func (h *handlers) showSurvey(ctx context.Context, survey *model.Survey,
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(surveyPageBody{answer.Body, surveybody.NewWaitingCounts(phoned)}), nil
+	matters, err := h.Surveys.ListOpenMatters(h.Surveys.DB.Read(ctx), survey)
+	return api.Answer(surveyPageBody{OpenedSurvey: answer.Body, WaitingCounts: surveybody.NewWaitingCounts(phoned),
+		OpenMatters: slicex.Map(matters, newSurveyMatter)}), err
 }
 
 func (h *handlers) rewriteSurvey(ctx context.Context, in *struct {

@@ -63,6 +63,7 @@ type Result struct {
 	EndedAt                                time.Time
 	HasQuorum, IsChallenged                bool
 	IsOpposed                              bool // over a third of the homes said no in a willingness poll
+	IsDoubted                              bool // a closed survey is Pending, because an answer is in doubt (待核实)
 	Roll, Participating, Agree             int64
 	RollArea, ParticipatingArea, AgreeArea quantity.Area // set for an owners' vote
 	Approval                               Approval      // zero if unknown
@@ -147,7 +148,7 @@ func (s *Sources) findStanding() Consent {
 			if fallback.Source == "" || c.Source != FromOutside && c.EndedAt.After(fallback.EndedAt) {
 				fallback = c
 			}
-		case c.Outcome == Pending:
+		case c.Outcome == Pending && !c.IsDoubted:
 			partial = &c
 		case c.Outcome == Passed && s.isRefusedLater(c, said):
 		case c.Outcome == Passed || partial == nil:
@@ -179,10 +180,13 @@ func (c Consent) yields() bool {
 
 // isRefusedLater reports whether residents who had agreed to renewal (改造意愿) later changed their minds. The argument yes
 // is the result in which they agreed. The function looks in the slice said for a later result that had a quorum and
-// failed. It always returns false for consent to a renewal scheme (s.Matter is OnScheme).
+// failed, or may fail once its doubts are decided. It always returns false for consent to a renewal scheme (s.Matter is
+// OnScheme).
 func (s *Sources) isRefusedLater(yes Consent, said []Consent) bool {
-	return s.Matter == OnWillingness &&
-		slices.ContainsFunc(said, func(c Consent) bool { return c.isRefusal() && c.EndedAt.After(yes.EndedAt) })
+	return s.Matter == OnWillingness && slices.ContainsFunc(said, func(c Consent) bool {
+		mayRefuse := c.isRefusal() || c.IsDoubted
+		return mayRefuse && c.EndedAt.After(yes.EndedAt)
+	})
 }
 
 func (s *Sources) newConsent(source Source, r Result) Consent {

@@ -40,6 +40,9 @@ func (c Consent) Headline() string {
 	if c.Outcome == NotCounted {
 		return "入户问卷匿名，同意不计入"
 	}
+	if c.IsDoubted {
+		return "入户问卷有回答待核实"
+	}
 	if c.Outcome == TooFew {
 		return "入户问卷作答不足三分之二，尚无结论"
 	}
@@ -108,6 +111,8 @@ func (c Consent) DescribeLack() string {
 		return "有业主对" + name + "的线下登记提出异议，尚未答复"
 	case c.Source == FromOutside:
 		return name + lackWords[c.Outcome] + "（" + way.OutsideMark + "）"
+	case c.IsDoubted:
+		return "入户问卷有回答待核实，核实后才有结论"
 	case c.Source == FromSurvey:
 		return fmt.Sprintf("入户问卷作答的 %d 户中只有 %d 户同意改造，不足三分之二", c.Participating, c.Agree)
 	case c.Source == FromBuildings && c.Outcome == Pending && len(c.Named) > 0:

@@ -151,6 +151,10 @@ func (p *Progress) nextOfWillingness() *way.Step {
 		return step
 	}
 	switch {
+	case p.Willing.IsDoubted:
+		return &way.Step{Code: "resolve_doubts", Title: "核实问卷的回答", Detail: p.Willing.DescribeLack() + "。",
+			Role: way.Community, TargetID: p.Willing.ID, Button: "去核实",
+			Link: "/surveys/" + p.Willing.ID + "?do=resolve_doubts"}
 	case p.Willing.Source == FromBuildings:
 		return cmp.Or(p.askBuildings(), p.askWillingness())
 	case p.Willing.Source == FromSurvey || p.Willing.Source == FromOutside || vote.State == way.NoVote:

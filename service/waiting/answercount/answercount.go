@@ -80,10 +80,24 @@ WHERE w.state = 'waiting' AND `
 const HomeHasResponse = `EXISTS (SELECT 1 FROM survey_responses sr WHERE sr.survey_id = w.survey_id
 AND sr.party_id = w.property_id AND (sr.relation NOT IN ` + nonOwners + " OR " + isByNonOwner + "))"
 
+// IsInSurvey is the SQL condition that the home of the waiting answer w is in the audience of its survey.
+const IsInSurvey = `EXISTS (SELECT 1 FROM survey_homes sh WHERE sh.survey_id = w.survey_id
+AND sh.property_id = w.property_id)`
+
 const (
 	nonOwners    = "('tenant', 'family')"
 	isByNonOwner = "EXISTS (SELECT 1 FROM bindings wb WHERE wb.id = w.binding_id AND wb.relation IN " + nonOwners + ")"
 )
+
+// CountUndecided returns the number of waiting answers that a clerk can still accept and that would then count in the
+// survey.
+func CountUndecided(db *gorm.DB, surveyID string, now time.Time) (int, error) {
+	const query = "SELECT COUNT(*) FROM " + Tables + " WHERE w.survey_id = @id AND " + IsWaiting + " AND " + IsInSurvey +
+		" AND NOT " + HomeHasResponse
+	values := Parameters(now)
+	values["id"] = surveyID
+	return store.Value[int](db, "the undecided answers of survey "+surveyID, query, values)
+}
 
 // WaitsFor reports whether an unverified resident has answered a poll for the given voter's home, and the answer still
 // awaits a clerk's decision.
