@@ -28,7 +28,7 @@ type Survey struct {
 	FollowsID     string // the earlier survey of which this is a new version or the next round
 	MotionID      string // the willingness poll that shares one paper and one submission with the survey; empty for none
 	Open          bool   `gorm:"column:results_open"` // residents may read the results
-	Base          int64  // homes in the audience at publication; with a MotionID, on that motion's voter roll
+	Base          int64  // homes in the audience; see SurveyHome
 	HasPapers     bool   // a form was printed or typed, or an answer on consent waited; see IsCounting
 	// ClosedAt is when staff closed the survey or ended its counting (出结果). It may lie after ClosesAt.
 	ClosedAt    *time.Time

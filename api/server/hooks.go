@@ -1,10 +1,13 @@
 package server
 
 import (
+	"context"
 	"fmt"
 	"reflect"
 	"slices"
 	"strings"
+
+	"gorm.io/gorm"
 
 	"gongdi/api/app"
 	"gongdi/model"
@@ -50,7 +53,8 @@ func (s *Server) setHooks() {
 		OwnerBound:     s.Funds.NotifyNewOwner,
 		RequestChanged: s.Waiting.FollowRequest,
 		NumbersChanged: s.Bindings.MatchAgain,
-		HomesChanged:   s.Voting.FollowRegistry,
+		HomesChanged:   s.followRegistry,
+		HomesLeaving:   s.Surveys.ReleaseHomes,
 	}
 	s.SMS.Hooks = sms.Hooks{ReadConfig: s.Texting.ReadConfig, Check: s.Texting.CheckBeforeSending}
 	s.Surveys.Hooks = surveys.Hooks{
@@ -82,6 +86,15 @@ func (s *Server) setHooks() {
 	}
 	s.Voting.Assembly.Hooks = assembly.Hooks{Committees: s.Committees}
 	s.Voting.Ballots.Hooks = ballot.Hooks{AcceptedChanged: s.Waiting.FollowEntry}
+}
+
+// followRegistry brings a change of an estate's homes to its running surveys and votes.
+func (s *Server) followRegistry(ctx context.Context, tx *gorm.DB,
+	change registry.HomesChange) ([]registry.RollProposal, error) {
+	if err := s.Surveys.FollowRegistry(tx, change.EstateID); err != nil {
+		return nil, err
+	}
+	return s.Voting.FollowRegistry(ctx, tx, change)
 }
 
 // checkHooks returns an error that names the hooks that are nil. Services call their hooks without checking.

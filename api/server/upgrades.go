@@ -46,6 +46,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 24, Name: "propose the corrections of running votes' rolls", Run: s.Voting.Roll.BackfillProposals},
 		{Number: 25, Name: "identify the answers of running surveys", Run: s.Surveys.BackfillEntries},
 		{Number: 26, Name: "turn the denials of survey answers into doubts", Run: s.Doubts.BackfillAnswerDenials},
+		{Number: 27, Name: "update the homes of running consent surveys", Run: s.Surveys.BackfillBases},
 	}}
 }
 

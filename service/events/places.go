@@ -79,9 +79,9 @@ func (s *Services) newHomeRetirement(p places.Service) endings.Event {
 		},
 		Unaffected: map[string]string{
 			"history stays": homeHistory,
-			"published votes and surveys keep their homes": homeVotes,
-			"refused while money or an agreement stands":   homeMoney,
-			"only those of living homes are read":          "lift_intents noted_declines",
+			"votes keep their homes; HomesChanged updates the surveys that ask consent": homeVotes,
+			"refused while money or an agreement stands":                                homeMoney,
+			"only those of living homes are read":                                       "lift_intents noted_declines",
 		},
 	}
 }

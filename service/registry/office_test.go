@@ -27,6 +27,7 @@ import (
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/identity"
+	"gongdi/service/surveys"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 	"gongdi/service/voting/roll"
@@ -112,6 +113,7 @@ func newOffice(t testing.TB, db *store.DB) *office {
 	o.Endings.AfterCommit = func() {} // this office caches no tallies
 	o.Voted = roll.HasHomeSince
 	o.HomesChanged = voting.New(&motion.Base{DB: db, Vault: v, Audit: log, Endings: o.Endings, Clock: now}).FollowRegistry
+	o.HomesLeaving = (&surveys.Service{DB: db, Vault: v, Clock: now}).ReleaseHomes
 	o.OwnerBound = (&funds.Service{DB: db, Vault: v, Clock: now}).NotifyNewOwner
 	o.RequestChanged = (&waiting.Service{DB: db, Vault: v, Clock: now}).FollowRequest
 	o.imports, o.bindings = &imports{Service: o.Service}, &bindings{Service: o.Service}

@@ -53,6 +53,9 @@ type Hooks struct {
 	// HomesChanged is a hook that runs after a transaction has stored a change from which a voter roll could differ. It
 	// returns the corrections that this causes in running votes.
 	HomesChanged func(ctx context.Context, tx *gorm.DB, change HomesChange) ([]RollProposal, error)
+	// HomesLeaving is a hook that runs before homes of an estate are deleted, and removes the rows that must not
+	// prevent that.
+	HomesLeaving func(tx *gorm.DB, estateID string, homes []string) error
 }
 
 // The vault field names under which personal data is encrypted and indexed by HMAC.

@@ -21,7 +21,7 @@ type EstateSurvey struct {
 	Rated       *opinion.Question // the question that yields the satisfaction rate, or nil; see FindRated
 	AsksConsent bool
 	EndedAt     time.Time // when the survey ended, or will end
-	Homes       int64     // number of the estate's homes at publication; 0 in a draft
+	Homes       int64     // number of the estate's homes in the audience; 0 in a draft
 	Answered    int64
 
 	// Consent counts the answers on consent to renewal (改造意愿). Consent and the following fields are set only once the

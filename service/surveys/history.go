@@ -159,11 +159,8 @@ func (s *Service) notifyIfAccepted(tx *gorm.DB, row *model.SurveyResponse, count
 // BackfillEntries is a data upgrade that sets the EntryID of the responses to running surveys. Surveys that have ended
 // are left alone, so no sale or death puts their phone answers in doubt.
 func (s *Service) BackfillEntries(ctx context.Context) error {
-	const (
-		running  = "SELECT id FROM surveys WHERE motion_id = '' AND closed_at IS NULL AND closes_at > ?"
-		identify = "UPDATE survey_responses SET entry_id = id WHERE survey_id = ? AND entry_id = ''"
-	)
-	ids, err := store.All[string](s.DB.Read(ctx), "the running surveys", running, s.Now())
+	const identify = "UPDATE survey_responses SET entry_id = id WHERE survey_id = ? AND entry_id = ''"
+	ids, err := s.listRunning(ctx)
 	if err != nil {
 		return err
 	}
@@ -176,4 +173,11 @@ func (s *Service) BackfillEntries(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// listRunning returns the IDs of the published standalone surveys that have not closed.
+func (s *Service) listRunning(ctx context.Context) ([]string, error) {
+	const query = `SELECT id FROM surveys WHERE stage = 'published' AND motion_id = '' AND closed_at IS NULL
+AND closes_at > ? ORDER BY id`
+	return store.All[string](s.DB.Read(ctx), "the running surveys", query, s.Now())
 }

@@ -79,6 +79,10 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 		if v.MotionID != "" {
 			return ErrWithMotion.WithExtra("motion_id", v.MotionID)
 		}
+		// A late paper can start the counting after the survey had stopped following the registry.
+		if err := s.followRegistryOf(tx, v); err != nil {
+			return err
+		}
 		if err := s.checkNoMatters(tx, v); err != nil {
 			return err
 		}

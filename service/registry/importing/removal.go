@@ -113,6 +113,11 @@ func (r removal) deleteHomes(column, value string, with ...string) (estates []st
 		homes, units, buildings = append(homes, h.ID), append(units, h.UnitID), append(buildings, h.BuildingID)
 		estates = slicex.AppendNew(estates, h.EstateID)
 	}
+	for _, id := range estates {
+		if err := r.HomesLeaving(r.tx, id, homes); err != nil {
+			return nil, err
+		}
+	}
 	if err := r.deletePlaces("properties", homes, "property_id"); err != nil {
 		return nil, err
 	}
