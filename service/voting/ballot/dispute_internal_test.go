@@ -36,12 +36,12 @@ func TestAnEntryStandsAsTheRollSaysNow(t *testing.T) {
 		{"it says something else", model.Ballot{Version: 1, Choice: vote.Oppose}, vote.Rejected},
 		{"it is spoiled", model.Ballot{Version: 1, Choice: vote.Invalid}, vote.Rejected},
 	} {
-		if got := currentStatusOf(row, &c.b, ""); got != c.want {
+		if got := currentStatusOf(row, &c.b, vote.Ledger{}); got != c.want {
 			t.Errorf("%s: %s", c.name, got)
 		}
 	}
 	if got := currentStatusOf(&model.RollVoter{Choice: vote.Invalid},
-		&model.Ballot{Version: 1, Choice: vote.Invalid}, ""); got != vote.Rejected {
+		&model.Ballot{Version: 1, Choice: vote.Invalid}, vote.Ledger{}); got != vote.Rejected {
 		t.Errorf("a spoiled paper that stands is %s", got)
 	}
 }
