@@ -328,8 +328,10 @@ WHERE p.motion_id = ? AND `
 	waitingOf       = labelsOf + "v.unconfirmed > 0 AND NOT " + motion.LacksReceipt + byPosition
 	unloggedOf      = labelsOf + motion.LacksReceipt + byPosition
 	homesInDispute  = labelsOf + "v.invalid_reason = 'disputed'" + byPosition
-	spoiledOf       = labelsOf + "v.invalid_reason = 'spoiled'" + byPosition
-	retractedOf     = labelsOf + `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id
+	spoiledOf       = labelsOf + `v.invalid_reason = 'spoiled' AND NOT EXISTS (SELECT 1 FROM ballots b
+WHERE b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version AND b.word = 'neither')` +
+		byPosition
+	retractedOf = labelsOf + `EXISTS (SELECT 1 FROM ballots b WHERE b.motion_id = v.motion_id AND b.voter_id = v.id
 AND b.word = 'retract' AND b.standing = 'counted')` + byPosition
 )
 

@@ -227,13 +227,17 @@ func TestACorrectionOrRetractionNamesItsSheet(t *testing.T) {
 	})
 }
 
-func TestACorrectedPaperOfAnAgentStaysTheAgents(t *testing.T) {
+func TestACorrectedPaperOfAnAgentKeepsItsAgentAndItsScan(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		b := w.openBox(t, nil)
 		b.enter("agree", fields{"channel": "proxy"}).Code(422, "invalid_request")
-		b.enter("agree", b.signedByAgent()).Want(200)
-		b.enter("oppose", fields{"channel": "proxy", "reason": "看错了"}).Want(200)
+		w.Post(w.clerk, staffAPI+"sheets/print", object{"motion_ids": []string{b.motion}}).Want(200)
+		scan := w.paperPicture(t)
+		w.Post(w.clerk, staffAPI+"sheets/"+codesOf(t, w.App, b.motion)[0], withFields(b.signedByAgent(), fields{"signed_on": w.day(0),
+			"scan_file_ids": []string{scan}, "entries": []fields{{"motion_id": b.motion, "choice": "agree"}}})).Want(200)
+		b.enter("oppose", fields{"channel": "proxy", "reason": "看错了", "sheet": 1}).Want(200)
+		w.Get(w.clerk, staffAPI+b.path).Has(scan)
 		voter, _ := homeOf(w.voters(b.motion)[0])
 		w.Get(w.second, staffMotion(b.motion)+"/voters/"+voter+"/paper").Want(200).
 			Has(`"relation":"agent"`, `"agent_masked":"代*某"`, `"proxy_until":"`+w.day(9)).Lacks("代理某", `"choice"`)

@@ -125,7 +125,7 @@ func (s *Service) preparePaper(tx *gorm.DB, caller model.Caller, m *lockedMotion
 	if earlier, err = findCorrected(p, sheets); err != nil {
 		return nil, nil, err
 	}
-	if err := s.keepAgent(&p, earlier); err != nil {
+	if err := s.completeCorrection(&p, earlier); err != nil {
 		return nil, nil, err
 	}
 	if err := errors.Join(m.checkPaper(p), m.checkItems(p.Items), m.checkSigner(p)); err != nil {

@@ -56,15 +56,23 @@ func findCorrected(p Paper, sheets []*model.Ballot) (*model.Ballot, error) {
 		return nil, fault.InvalidField("body.another", "另一张票不是更正，不填更正的理由和第几张")
 	}
 	sheet := findSheet(sheets, p.Corrects)
-	if sheet == nil && p.Corrects > 0 {
+	isUntypedLine := p.SheetID != "" && len(sheets) == 0 // One code can cover several votes, of which only some are typed.
+	if sheet == nil && p.Corrects > 0 && !isUntypedLine {
 		return nil, fault.InvalidField("body.sheet", "这一户没有这一张，可能已经撤回")
 	}
 	return sheet, nil
 }
 
-// keepAgent completes the correction of an agent's paper that does not name the agent again.
-func (s *Service) keepAgent(p *Paper, corrected *model.Ballot) (err error) {
-	if p.Channel == vote.Proxy && p.Proxy == nil && corrected != nil {
+// completeCorrection lets p keep the agent of the sheet that it corrects, unless it names one. If p names that sheet, it
+// also keeps the printed code, to which the scans belong. corrected is nil if p is no correction.
+func (s *Service) completeCorrection(p *Paper, corrected *model.Ballot) (err error) {
+	if corrected == nil {
+		return nil
+	}
+	if p.Corrects > 0 {
+		p.SheetID = cmp.Or(p.SheetID, corrected.SheetID)
+	}
+	if p.Channel == vote.Proxy && p.Proxy == nil {
 		p.Proxy, err = s.readProxy(corrected)
 	}
 	return err
