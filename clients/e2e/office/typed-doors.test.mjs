@@ -63,10 +63,10 @@ test('after a slip the door stays, and the following keys enter nothing', async 
     ['1-1-201', '\n', '还未参与'], // no choice
     ['1-1-202', '2', '还未参与'], // no Enter
     ['1-1-301', '2311\n', '还未参与'], // no Enter before room 311
-    ['1-1-102', '2\n', '更正须填写原因'],
+    ['1-1-102', '2\n', '又交来一张'],
   ]) {
     await page.keyboard.type(`${door}\n${keys}1-2-202\n1\n`)
-    await page.getByText('这张票尚未保存').waitFor()
+    await page.getByText('其后的按键未录入').waitFor()
     await page.getByText(reason).first().waitFor()
     await page.keyboard.type('1-2-302\n1\n')
     assert.equal(await field.inputValue(), door)

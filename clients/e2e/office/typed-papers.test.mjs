@@ -101,6 +101,54 @@ test('a guardian is chosen on her paper, by door and by code, and a correction k
   }
 })
 
+test('a correction keeps the agent, and the next paper does not take her', async (t) => {
+  const vote = await publish(t)
+  const proxy = { agent: '测试丁', matter: '录票演练', scope: '代为投票', until: '2099-12-31' }
+  const paper = { channel: 'proxy', choice: 'agree', signed_on: today, proxy }
+  await call(vote.token, 'PUT', `${vote.path}/ballots/${vote.voters[0].voter_id}`, paper)
+  const { page, click } = await at('street', vote.path + '?do=enter_papers')
+  await skipBatch(page)
+  await click('改1栋1单元101')
+  await page.getByRole('radio', { name: /^\d? ?同意/, checked: true }).waitFor()
+  await page.keyboard.type('2')
+  await page.getByLabel('更正的原因').fill('看错了')
+  await inspect(page, 'agent-correction')
+  await page.keyboard.press('Enter')
+  await openDoor(page, '1-1-102')
+  await page.keyboard.type('1\n')
+  await waitForTyped(page, 2)
+  const [corrected, next] = await Promise.all([0, 1].map(vote.read))
+  assert.deepEqual([corrected.choice, corrected.relation, corrected.proxy_until], ['oppose', 'agent', proxy.until])
+  assert.equal(next.relation, 'owner')
+})
+
+test('a second sheet is asked about, and a colleague says which of the two is later', async (t) => {
+  const vote = await publish(t, 'willingness')
+  await vote.enter(0)
+  const { page, click } = await at('street', vote.path + '?do=enter_papers')
+  await waitForDoorField(page)
+  await page.keyboard.type('1-1-101\n')
+  await page.getByText('手上这张是').waitFor()
+  await inspect(page, 'sheet-asked')
+  await page.getByRole('radio', { name: '又交来一张' }).click()
+  await page.locator('.asked :focus').waitFor()
+  await page.keyboard.type('2\n')
+  await waitForTyped(page, 2)
+  await inspect(page, 'sheets-typed')
+  await click('改1栋1单元101（第 2 张）')
+  await page.getByRole('radio', { name: '更正第 2 张', checked: true }).waitFor()
+
+  const second = await at('community', vote.path + '?tab=conflicts')
+  await second.page.getByRole('button', { name: '第 2 张在后' }).waitFor()
+  await inspect(second.page, 'sheets-differ')
+  await second.click('第 2 张在后，以它为准')
+  await second.page.getByText('同一户的几张纸质票不一致').waitFor({ state: 'detached' })
+  assert.deepEqual(
+    (await vote.read(0)).sheets.map((sheet) => sheet.state),
+    ['set_aside', 'counted'],
+  )
+})
+
 /** Opens and closes a dialog from each menu. After each, one of the papers is typed at once. */
 async function typeAfterDialogs({ page, dialog, send }, [first, second]) {
   await choose(

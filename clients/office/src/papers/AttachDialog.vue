@@ -7,6 +7,7 @@ import ActionNote from '../parts/ActionNote.vue'
 import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { awaitsReceipt, describeReceipt, findPileReceipt } from './receipts'
+import { labelSheet } from './sheets'
 
 // Attaches papers that were entered after the close to one line of the receipt log.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
@@ -14,7 +15,7 @@ const emit = defineEmits<{ close: [] }>()
 const BATCH = 200
 const { id, closes_at } = props.motion
 const receiptId = ref('')
-const ticked = ref<string[]>([])
+const ticked = ref<number[]>([]) // by their place in the list, as a voter may have several
 const refusals = ref<Record<string, string>>({}) // by voter
 
 const { data, failed, refresh } = useQuery(async () => {
@@ -25,7 +26,7 @@ const { data, failed, refresh } = useQuery(async () => {
   ])
   const papers = entries.items.filter(awaitsReceipt)
   receiptId.value = findPileReceipt(log.items, closes_at)?.id ?? ''
-  ticked.value = papers.map((paper) => paper.voter_id)
+  ticked.value = papers.map((_, i) => i)
   return { lines: log.items.filter((line) => line.room), papers }
 })
 const room = computed(() => data.value?.lines.find((line) => line.id === receiptId.value)?.room ?? 0)
@@ -34,7 +35,7 @@ const attach = useAction(async () => {
   const params = { path: { id, receipt_id: receiptId.value } }
   refusals.value = {}
   for (let from = 0; from < ticked.value.length; from += BATCH) {
-    const body = { voter_ids: ticked.value.slice(from, from + BATCH) }
+    const body = { voter_ids: ticked.value.slice(from, from + BATCH).map((i) => data.value!.papers[i]!.voter_id) }
     const { items } = await want(api.POST('/api/v1/staff/motions/{id}/receipts/{receipt_id}/papers', { params, body }))
     for (const { voter_id, code, detail } of items)
       if (detail && code !== 'nothing_to_attach') refusals.value[voter_id] = detail
@@ -58,8 +59,8 @@ const attach = useAction(async () => {
           </select></label
         >
         <div class="w papers">
-          <label v-for="paper in data!.papers" :key="paper.voter_id">
-            <input v-model="ticked" type="checkbox" :value="paper.voter_id" />{{ paper.homes.join('、') }}
+          <label v-for="(paper, i) in data!.papers" :key="i">
+            <input v-model="ticked" type="checkbox" :value="i" />{{ labelSheet(paper) }}
             <span v-if="refusals[paper.voter_id]" class="late" role="alert">{{ refusals[paper.voter_id] }}</span>
           </label>
         </div>

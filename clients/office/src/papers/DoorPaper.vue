@@ -23,6 +23,10 @@ const paper = useQuery(async () => {
 })
 const retractable = computed(() => !['retracted', 'replaced', undefined].includes(paper.data.value?.state))
 const isAccepted = computed(() => paper.data.value?.accepted)
+const paperName = computed((): string => {
+  const { sheet = 1, sheets = [] } = paper.data.value ?? {}
+  return sheets.length > 1 ? `共 ${sheets.length} 张纸质票，第 ${sheet} 张` : '纸质票'
+})
 const needsAnother = computed(() =>
   isAccepted.value ? paper.data.value?.own_acceptance : paper.data.value?.own && props.motion.paper_check === 'double',
 )
@@ -36,7 +40,7 @@ async function retracted() {
 <template>
   <p v-if="paper.failed.value" class="late" role="alert">{{ paper.failed.value.message }}</p>
   <p v-if="paper.data.value" class="state" :class="{ told: paper.data.value.state === 'unconfirmed' }">
-    {{ isAccepted ? ACCEPTED + '：' : '纸质票' }}{{ describeState(paper.data.value.state, paper.data.value) }}
+    {{ isAccepted ? ACCEPTED + '：' : paperName }}{{ describeState(paper.data.value.state, paper.data.value) }}
     <br /><small
       >{{ paper.data.value.staff.name }} {{ dayAndTime(paper.data.value.entered_at) }}
       {{ isAccepted ? '核对' : '录入' }}</small
@@ -48,7 +52,7 @@ async function retracted() {
       class="button"
       :to="`/motions/${motion.id}?do=enter_papers&voter=${home.voter_id}`"
     >
-      {{ retractable ? '更正本户的票' : '录入本户的票' }}
+      {{ retractable ? '更正或再录一张' : '录入本户的票' }}
     </RouterLink>
     <button v-if="may('print_papers')" @click="asked = 'print'">补打{{ paperOf(motion) }}</button>
     <button v-if="retractable && may('check_paper') && !needsAnother" @click="asked = 'retract'">录错撤回</button>
@@ -62,6 +66,7 @@ async function retracted() {
     :motion-id="motion.id"
     :voter-id="home.voter_id"
     :label="home.label"
+    :sheet="paper.data.value?.sheet"
     :is-accepted="isAccepted"
     @close="asked = ''"
     @retracted="retracted"

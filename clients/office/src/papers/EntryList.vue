@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
 import { describeState } from './choices'
+import { labelSheet } from './sheets'
 
 // Every paper that was entered, with its state; those that do not count come first.
 const props = defineProps<{ papers: Schema['PaperStatus'][] }>()
@@ -10,7 +11,7 @@ const groups = computed(() => {
   const ordered = [...props.papers].sort((a, b) => Number(a.state === 'counted') - Number(b.state === 'counted'))
   for (const paper of ordered) {
     const state = describeState(paper.state, paper)
-    homes.set(state, [...(homes.get(state) ?? []), paper.homes.join('、')])
+    homes.set(state, [...(homes.get(state) ?? []), labelSheet(paper)])
   }
   return homes
 })

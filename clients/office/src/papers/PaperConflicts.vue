@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
@@ -7,6 +7,7 @@ import LoadState from '../parts/LoadState.vue'
 import type { Motion } from '../polls/poll'
 import ConflictCase from './ConflictCase.vue'
 import DisputeCase from './DisputeCase.vue'
+import SheetsCase from './SheetsCase.vue'
 
 const props = defineProps<{ motion: Motion }>()
 const emit = defineEmits<{ changed: [] }>()
@@ -18,6 +19,8 @@ const disputes = useQuery(async () => {
   const { items } = await want(api.GET('/api/v1/staff/motions/{id}/disputes', { params: { path } }))
   return items.filter((d) => d.status === 'open')
 })
+const withPhone = computed(() => conflicts.data.value?.items.filter((voter) => !voter.sheets_differ))
+const betweenSheets = computed(() => conflicts.data.value?.items.filter((voter) => voter.sheets_differ))
 const isSettled = ref(false)
 async function refresh() {
   emit('changed')
@@ -30,11 +33,15 @@ async function settled() {
 </script>
 
 <template>
+  <section v-if="betweenSheets?.length" class="card">
+    <h2>同一户的几张纸质票不一致 <small>确认以后才能出结果</small></h2>
+    <SheetsCase v-for="voter in betweenSheets" :key="voter.voter_id" :motion-id="id" :voter="voter" @settled="refresh" />
+  </section>
   <section class="card">
     <h2>纸质票与手机票不一致 <small>业主可在手机上确认，或在两名见证人面前确认；确认前以手机票为准</small></h2>
     <LoadState :data="conflicts.data.value" :failed="conflicts.failed.value" @again="conflicts.refresh">
-      <p v-if="!conflicts.data.value?.total" class="soft">暂无。</p>
-      <ConflictCase v-for="voter in conflicts.data.value?.items" :key="voter.voter_id" :motion-id="id" :voter="voter" @settled="refresh" />
+      <p v-if="!withPhone?.length" class="soft">暂无。</p>
+      <ConflictCase v-for="voter in withPhone" :key="voter.voter_id" :motion-id="id" :voter="voter" @settled="refresh" />
     </LoadState>
   </section>
   <section class="card">

@@ -27,12 +27,14 @@ import { CODES, dateOf, homeArea } from '../words'
 import ChoiceKeys from './ChoiceKeys.vue'
 import { bareCode, CHOICES, describeState, INVALID, isWholeCode, type Entry, type Waits } from './choices'
 import DoorChoices from './DoorChoices.vue'
-import { entryOf, isComplete, newMarks, questionsOn, type Line, type Marks } from './marks'
+import { entryOf, isComplete, newMarks, questionsOn, typedMarks, type Line, type Marks } from './marks'
 import PaperAnswers from './PaperAnswers.vue'
 import { storePicture, type Picture } from './pictures'
 import PaperSigner from './PaperSigner.vue'
 import QuestionMarks from './QuestionMarks.vue'
 import { describeReceipt, type Receipt } from './receipts'
+import SheetQuestion from './SheetQuestion.vue'
+import type { SheetChoice, TypedSheet } from './sheets'
 import { useTypeAhead } from './useTypeAhead'
 
 // One paper: its code or door, what was ticked for each question on it, who signed when.
@@ -51,7 +53,8 @@ const pileReceipt = defineModel<string>('receipt', { default: '' }) // stays fro
 const code = ref('')
 const sheet = shallowRef<{ code: string; lines: Line[] }>() // without a code where it was found by its door
 const entries = ref<Marks[]>([])
-const correcting = ref(false) // an earlier entry
+const which = ref<SheetChoice>() // undefined until she says it, at a door that has a paper
+let picked: number | 'pending' | undefined // the sheet that she came to correct
 const reason = ref('')
 const signer = ref('paper') // or proxy, tenant, family, or the id of a representation; empty until she says which
 const agent = ref('')
@@ -61,7 +64,13 @@ const receipt = computed({
   get: () => ownReceipt.value ?? pileReceipt.value,
   set: (id) => ((ownReceipt.value === undefined ? pileReceipt : ownReceipt).value = id),
 })
-const signedOn = ref(dateOf()) // stays from paper to paper
+const pileDay = ref(dateOf()) // stays from paper to paper
+const ownDay = ref<string>() // of an earlier entry, which its correction keeps
+const signedOn = computed({
+  get: () => ownDay.value ?? pileDay.value,
+  set: (day) => ((ownDay.value === undefined ? pileDay : ownDay).value = day),
+})
+const question = ref<InstanceType<typeof SheetQuestion>>()
 const codeField = ref<HTMLInputElement>()
 const reasonField = ref<HTMLInputElement>()
 const choiceLists = ref<{ focus: () => void }[]>([])
@@ -79,8 +88,12 @@ const otherPaper = computed(() => {
   if (sheet.value.code) return bareCode(sheet.value.code) !== bareCode(props.picture.code)
   return !!pictured.value && !pictured.value.some((line) => line.voter_id === home.value!.voter_id)
 })
-const again = computed(() => !!sheet.value?.lines.some((l) => l.paper_state && l.paper_state !== 'retracted'))
-const STANDS = { none: '还未参与', online: '已在手机上投票', paper: '已录入，更正须填写原因', proxy: '代理人已投票' }
+const typedSheets = computed((): TypedSheet[] => (home.value?.sheets?.length ? home.value.sheets : (sheet.value?.lines.find((line) => line.sheets?.length)?.sheets ?? [])))
+const again = computed(() => typedSheets.value.length > 0)
+const retractable = computed(() => corrected.value ?? (props.checker || typedSheets.value.length === 1 ? typedSheets.value[0] : undefined))
+const asksWhich = computed(() => !props.checker && typedSheets.value.some((typed) => !typed.accepted))
+const corrected = computed(() => typedSheets.value.find((typed) => typed.sheet === which.value))
+const STANDS = { none: '还未参与', online: '已在手机上投票', paper: '已录入', proxy: '代理人已投票' }
 const PLAIN_STANDS = { none: '还未参与', online: '已在手机上回答', paper: '已经录入过', proxy: '已由代理人回答' }
 const isAccepted = computed(() => !!home.value?.accepted && home.value.paper_state === 'counted')
 const REPLACES_ACCEPTED = ACCEPTED + '；再录入就按纸质的算'
@@ -88,32 +101,60 @@ const ANSWER_WAITS = '这户有手机作答，请先核对；录入房主签的�
 const BY_NON_OWNER = '租户或家里人答过；再录入房主签的，就按房主的算'
 watch(home, (line) => emit('shown', line?.voter_id))
 function describeHome(line: Line): string {
+  if (typedSheets.value.length > 1) return `已录入 ${typedSheets.value.length} 张`
   if (line.by_non_owner && !line.unconfirmed && !line.conflict) return BY_NON_OWNER
   if (isAccepted.value) return REPLACES_ACCEPTED
   if (props.isPoll) return again.value && line.participation !== 'online' ? PLAIN_STANDS.paper : PLAIN_STANDS[line.participation]
   const isPending = ['unconfirmed', 'conflict', 'invalid'].includes(line.paper_state ?? '')
-  return isPending ? `已录入，${describeState(line.paper_state!, line)}；更正须填写原因` : STANDS[line.participation]
+  return isPending ? `已录入，${describeState(line.paper_state!, line)}` : STANDS[line.participation]
 }
 const representatives = computed((): Record<string, string> => {
-  const { representatives: listed, representation_id: earlier } = home.value ?? {}
-  const named = Object.fromEntries((listed ?? []).map((r) => [r.id, `${CODES.basis[r.basis]} ${r.name_masked}`]))
-  return earlier && again.value ? { [earlier]: '原来录入的代表人', ...named } : named // a grid worker gets no list
+  const earlier = corrected.value?.representation_id
+  const named = Object.fromEntries((home.value?.representatives ?? []).map((r) => [r.id, `${CODES.basis[r.basis]} ${r.name_masked}`]))
+  return earlier ? { [earlier]: '原来录入的代表人', ...named } : named // a grid worker gets no list
 })
 const signers = computed((): Record<string, string> => ({
   ...(home.value?.poll ? { paper: '房主', family: '家里人', tenant: '租户' } : { paper: '业主本人' }),
   ...representatives.value,
 }))
 const paperWords = props.isPoll ? '征询表上勾的是' : '表决票上勾的是'
-const asksReason = computed(() => again.value && !props.isPoll && !props.checker)
+const asksReason = computed(() => !!corrected.value && !props.isPoll)
 // A paper that came late takes no sheet of the log, unless it must displace an entry that has one.
-const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!again.value || home.value?.receipt_missing))
+const cameLate = computed(() => entries.value.every((e) => e.choice === 'invalid' && e.invalid_reason === 'late') && (!corrected.value || corrected.value.receipt_missing))
 
 /** A correction keeps who signed. Where the owner has a representative, only the paper can tell. */
-function proposeSigner({ signer: earlier, representation_id: representation, representatives: listed }: Line): string {
-  if (again.value && representation) return representation
-  const isOfNonOwner = earlier === 'tenant' || earlier === 'family'
-  if (correcting.value && isOfNonOwner) return earlier
-  return listed?.length && !again.value ? '' : 'paper'
+function proposeSigner(earlier?: TypedSheet): string {
+  if (!earlier) return home.value!.representatives?.length ? '' : 'paper'
+  if (earlier.channel === 'proxy') return 'proxy'
+  return earlier.representation_id ?? (earlier.relation === 'owner' ? 'paper' : earlier.relation)
+}
+
+/** Fills the form for a further sheet, or with all that was typed from the sheet to correct. */
+async function begin(choice?: SheetChoice) {
+  which.value = choice
+  const earlier = corrected.value
+  entries.value = sheet.value!.lines.map((line) => typedMarks(line, line.sheets?.find((typed) => typed.sheet === choice)))
+  signer.value = proposeSigner(earlier)
+  agent.value = reason.value = ''
+  grantedUntil.value = earlier?.proxy_until ?? ''
+  if (signer.value === 'proxy') showsSigning.value = true
+  const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
+  ownReceipt.value = findReceipt(earlier?.receipt_id)?.id
+  ownDay.value = earlier?.signed_on
+  const lastDay = dateOf(findReceipt(pileReceipt.value)?.received_at ?? home.value!.closes_at)
+  if (pileDay.value > lastDay) pileDay.value = lastDay
+  await nextTick()
+  if (asksWhich.value && !choice) question.value?.focus()
+  else choiceLists.value[0]?.focus()
+}
+
+/** Only a door without a paper, or a sheet that she came to correct, needs no question. */
+function proposeSheet(): SheetChoice | undefined {
+  const papers = typedSheets.value.filter((typed) => !typed.accepted)
+  if (props.checker || !again.value) return undefined
+  if (!papers.length) return 'another'
+  const pending = papers.find((typed) => typed.check_missing) ?? papers[papers.length - 1]!
+  return picked === 'pending' ? pending.sheet : papers.find((typed) => typed.sheet === picked)?.sheet
 }
 
 const find = useAction(async (voter_id?: string) => {
@@ -141,13 +182,8 @@ const find = useAction(async (voter_id?: string) => {
   offered.value = undefined
   entries.value = found.lines.map(newMarks)
   sheet.value = found
-  signer.value = proposeSigner(home.value!)
-  const findReceipt = (id?: string) => props.receipts?.find((r) => r.id === id)
-  ownReceipt.value = again.value ? findReceipt(home.value!.receipt_id)?.id : undefined
-  const lastDay = dateOf(findReceipt(receipt.value)?.received_at ?? home.value!.closes_at)
-  if (signedOn.value > lastDay) signedOn.value = lastDay
-  await nextTick()
-  choiceLists.value[0]?.focus()
+  await begin(proposeSheet())
+  picked = undefined
 })
 async function findCode() {
   if (isWholeCode(code.value) && (await find.run())) await findCode()
@@ -155,7 +191,7 @@ async function findCode() {
 function openDoor(voterId?: string) {
   return keys.holdDuring(async () => {
     await find.run(voterId)
-    const isTwice = props.isPoll && again.value && !props.checker // no reason is asked there, so a slip would replace a paper unseen
+    const isTwice = again.value && !props.checker // keys that were typed ahead must not answer the question
     if (isDoor.value && (!sheet.value || isTwice)) keys.halt()
   })
 }
@@ -172,7 +208,8 @@ function choose(i: number, choice: Entry['choice']) {
   if (choice !== 'invalid') choiceLists.value[i + 1]?.focus()
 }
 const isRead = (marks: Marks) => isComplete(marks) || (!!props.checker && marks.choice === 'invalid')
-const complete = computed(() => !!sheet.value && !!signer.value && entries.value.length > 0 && entries.value.every(isRead))
+const isAsking = computed(() => asksWhich.value && !which.value)
+const complete = computed(() => !!sheet.value && !isAsking.value && !!signer.value && entries.value.length > 0 && entries.value.every(isRead))
 watch(entries, () => emit('marked'), { deep: true })
 
 const check = useAction(async () => props.checker!.compare(home.value!, entries.value[0]!))
@@ -180,14 +217,17 @@ const check = useAction(async () => props.checker!.compare(home.value!, entries.
 const save = useAction(async () => {
   const { code: printed, lines } = sheet.value!
   const picture = otherPaper.value ? undefined : props.picture
-  const why = reason.value.trim() || (props.isPoll && home.value!.paper_state ? '更正录入' : '')
+  const isOfNonOwner = signer.value === 'tenant' || signer.value === 'family'
+  const besideOthers = which.value === 'another' || (isOfNonOwner && home.value!.participation !== 'none')
+  const keepsAgent = corrected.value?.channel === 'proxy' && !agent.value.trim() && grantedUntil.value === corrected.value.proxy_until
   const body = {
     channel: signer.value === 'proxy' ? ('proxy' as const) : ('paper' as const), signed_on: signedOn.value,
-    ...((signer.value === 'tenant' || signer.value === 'family') && { relation: signer.value as 'tenant' | 'family' }),
+    ...(isOfNonOwner && { relation: signer.value as 'tenant' | 'family' }),
     ...(signer.value in representatives.value && { representation_id: signer.value }),
-    ...(signer.value === 'proxy' && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
+    ...(signer.value === 'proxy' && !keepsAgent && { proxy: { agent: agent.value.trim(), matter: home.value!.title, scope: '代为投票', until: grantedUntil.value } }),
     ...(props.receipts && receipt.value && !cameLate.value && { receipt_id: receipt.value }),
-    ...(picture && { scan_file_ids: await storePicture(picture) }), ...(why && { reason: why }),
+    ...(picture && { scan_file_ids: await storePicture(picture) }),
+    ...(corrected.value ? { sheet: corrected.value.sheet, reason: reason.value.trim() || (props.isPoll ? '更正录入' : undefined) } : besideOthers && { another: true }),
   }
   const marks = lines.map((line, i) => entryOf(line, entries.value[i]!))
   const { motion_id: id, voter_id, properties, method } = lines.find((line) => line.motion_id === props.motionId) ?? lines[0]!
@@ -211,9 +251,17 @@ function submit() {
 }
 async function savePaper() {
   await save.run()
-  if (save.refused.value?.code === 'reason_required') reasonField.value?.focus()
+  const lacksReason = save.refused.value?.code === 'reason_required'
+  if (lacksReason && corrected.value) reasonField.value?.focus()
+  else if (lacksReason || save.refused.value?.code === 'owner_has_answered') await askAfterColleague()
   else if (save.refused.value && isDoor.value) keys.halt()
   else if (save.refused.value || props.picture) keys.discard() // nobody has read the next picture yet
+}
+
+/** A colleague has typed this door, or the owner has answered, since it was opened. */
+async function askAfterColleague() {
+  keys.halt()
+  await find.run(sheet.value!.code ? undefined : home.value!.voter_id)
 }
 
 async function checkPaper() {
@@ -253,7 +301,7 @@ function leave(event: KeyboardEvent) {
 /** Makes room for the next paper, with the code of its picture. */
 async function clear() {
   await reset()
-  correcting.value = false
+  picked = undefined
   codeField.value?.focus()
   code.value = props.picture?.code ?? ''
 }
@@ -262,6 +310,7 @@ async function reset() {
   check.refused.value = undefined
   code.value = reason.value = agent.value = ''
   signer.value = 'paper'
+  which.value = ownDay.value = undefined
   showsSigning.value = !props.plain
   entries.value = []
   sheet.value = undefined
@@ -271,11 +320,9 @@ async function openVoter(voterId: string) {
   await reset()
   await find.run(voterId)
 }
-async function correct(voterId: string, printed = '') {
-  correcting.value = true
-  if (!printed) return openVoter(voterId)
-  await reset()
-  code.value = printed
+async function correct(voterId: string, number: number | 'pending' = 'pending') {
+  picked = number
+  await openVoter(voterId)
 }
 defineExpose({ clear, openVoter, correct, holdDuring: keys.holdDuring })
 onMounted(() => {
@@ -296,7 +343,7 @@ onMounted(() => {
       <p v-if="home" class="home">
         <b>{{ home.properties.map((p) => p.label).join('、') }}</b><br />
         <span :class="again && !checker ? 'amber' : 'soft'">{{ [home.owners_masked, !home.poll && homeArea(home.area_m2), !checker && describeHome(home)].filter(Boolean).join(' · ') }}</span>
-        <slot v-if="again" name="correction" :voter-id="home.voter_id" :label="home.properties[0]!.label" />
+        <slot v-if="retractable" name="correction" :voter-id="home.voter_id" :sheet="retractable" :label="home.properties[0]!.label" />
       </p>
       <p v-else-if="plain" class="home onward"><span class="soft">如 1-2-301，或扫票上的码</span><span><slot name="idle" /></span></p>
       <p v-else-if="motionId" class="home hint">如 1-1-102，回车；按数字选择，再回车保存。</p>
@@ -310,9 +357,10 @@ onMounted(() => {
       <p v-if="home.answer_waits" class="told" role="status">{{ ANSWER_WAITS }}</p>
       <p v-if="home.sold" class="told" role="status">这户已过户或产权人有变动。本次仍由名册上的业主投票，新业主签的票和委托书不能计入，请核对是谁签的名。</p>
       <p v-if="home.owner_died || home.death_in_note" class="told" role="status">{{ home.owner_died ? '这户有产权人已故' : '这户的备注提到去世，尚未登记' }}，请核对是谁签的名。</p>
-      <p v-if="home.representatives && !again" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
+      <p v-if="home.representatives && !corrected && !isAsking" class="told" role="status">这户登记了{{ Object.values(representatives).join('、') }}，请在下面选是谁签的名。</p>
       <p v-if="otherPaper" class="told">{{ sheet.code ? '编号' : '门牌' }}与照片上的不同，照片不会附上。</p>
-      <div class="asked" data-band="question:0" @keydown="haltOnStrayKey">
+      <SheetQuestion v-if="asksWhich" ref="question" :sheets="typedSheets" :chosen="which" @choose="begin" />
+      <div v-if="!isAsking" class="asked" data-band="question:0" @keydown="haltOnStrayKey">
         <fieldset v-for="(line, i) in sheet.lines" :key="line.motion_id">
           <legend v-if="sheet.lines!.length > 1">{{ line.title }}</legend>
           <legend v-else-if="plain">{{ paperWords }}</legend>
@@ -324,12 +372,12 @@ onMounted(() => {
           </template>
         </fieldset>
       </div>
-      <PaperSigner v-if="!showsSigning && !checker" v-model="signer" class="signed-by" :signers="signers" :signed-on="signedOn" @chosen="choiceLists[0]?.focus()" @more="showsSigning = true" />
-      <div v-if="showsSigning" class="form">
+      <PaperSigner v-if="!showsSigning && !checker && !isAsking" v-model="signer" class="signed-by" :signers="signers" :signed-on="signedOn" @chosen="choiceLists[0]?.focus()" @more="showsSigning = true" />
+      <div v-if="showsSigning && !isAsking" class="form">
         <DateField v-model="signedOn" label="签名日期" required />
         <label>签名人<select v-model="signer"><option v-for="(words, value) in signers" :key="value" :value="value">{{ words }}</option><option value="proxy">代理人</option></select></label>
         <template v-if="signer === 'proxy'">
-          <label>代理人姓名<input v-model="agent" required maxlength="100" /></label>
+          <label>代理人姓名<input v-model="agent" :required="!corrected?.agent_masked || grantedUntil !== corrected.proxy_until" :placeholder="corrected?.agent_masked && corrected.agent_masked + '（不改就空着）'" maxlength="100" /></label>
           <DateField v-model="grantedUntil" label="授权书的期限" required />
         </template>
         <label v-if="receipts?.length && !cameLate">对应的收票登记
@@ -343,13 +391,13 @@ onMounted(() => {
       <ChoiceKeys :choices="CHOICES" label="先输入门牌" disabled />
     </fieldset>
     <ActionNote class="refusal" :refused="save.refused.value ?? check.refused.value" />
-    <button v-if="plain" class="go enter" :disabled="!complete || save.busy.value || check.busy.value">{{ checker ? '核对' : '录入' }} <span class="key-cap">回车</span></button>
+    <button v-if="plain" v-show="!isAsking" class="go enter" :disabled="!complete || save.busy.value || check.busy.value">{{ checker ? '核对' : '录入' }} <span class="key-cap">回车</span></button>
     <p v-else class="ends">
       <button class="go" :disabled="!complete || save.busy.value">保存，下一张　回车</button>
       <button type="button" @click="$emit('aside')">跳过</button>
     </p>
     <p v-if="keys.isHalted.value" class="told" role="alert">
-      {{ isPoll && again && !checker ? `这一户${isAccepted ? '已有手机作答' : '已经录入过'}，其后的按键未录入。要改的` : `这张票尚未${checker ? '核对' : '保存'}，其后的按键未录入。核对后` }}按方向键继续，或按 Esc 跳过。
+      {{ isAsking || (isAccepted && !checker) ? `这一户${isAccepted ? '已有手机作答' : '已经录入过'}，其后的按键未录入。` : `这张票尚未${checker ? '核对' : '保存'}，其后的按键未录入。核对后` }}按方向键继续，或按 Esc 跳过。
     </p>
   </form>
 </template>

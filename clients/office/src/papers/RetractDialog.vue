@@ -3,12 +3,13 @@ import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
 
 // Takes back a paper that was entered for the wrong voter, or an accepted answer.
-const props = defineProps<{ motionId: string; voterId: string; label: string; isAccepted?: boolean }>()
+const props = defineProps<{ motionId: string; voterId: string; label: string; sheet?: number; isAccepted?: boolean }>()
 const emit = defineEmits<{ close: []; retracted: [] }>()
 
 async function retract(reason: string) {
   const params = { path: { id: props.motionId, voter_id: props.voterId } }
-  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/retraction', { params, body: { reason } }))
+  const body = { reason, sheet: props.sheet }
+  await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/retraction', { params, body }))
   emit('retracted')
 }
 </script>

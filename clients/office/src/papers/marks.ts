@@ -3,7 +3,8 @@ import { hasOptions, type Question } from '../assemblies/questions'
 import { askedOf, sayAnswer, titleOf, type Answers, type Question as SurveyQuestion } from '../surveys/answers'
 import { CODES } from '../words'
 import type { Entry } from './choices'
-import { isRead, markInWords, markOf, type Ticks } from './ticks'
+import type { TypedSheet } from './sheets'
+import { isRead, markInWords, markOf, ticksOf, type Ticks } from './ticks'
 
 export type Line = Schema['StaffPrintedLineBody']
 
@@ -31,6 +32,20 @@ export const newMarks = (asked: Asked): Marks => ({
   answers: {},
   consents: [],
 })
+
+/** What the caller typed from a sheet. A colleague's sheet comes without its choice, and so is read afresh. */
+export function typedMarks(asked: Asked, sheet?: TypedSheet): Marks {
+  if (!sheet?.choice) return newMarks(asked)
+  if (sheet.choice === 'invalid')
+    return { ...newMarks(asked), choice: 'invalid', invalid_reason: sheet.invalid_reason as Entry['invalid_reason'] }
+  const said = { choice: sheet.choice, options: sheet.options }
+  const ticks = questionsOn(asked).map((q) =>
+    ticksOf(q, asked.method === 'assembly' ? sheet.marks?.find((mark) => mark.motion_id === q.id) : said),
+  )
+  const answers = { ...sheet.answers } as Answers
+  const choice = ticks.length ? undefined : sheet.choice
+  return { choice, ticks, items: [...(sheet.items ?? [])], answers, consents: Object.keys(answers) }
+}
 
 /** Whether everything on the paper has been read; a question that was skipped is not taken for blank. */
 export const isComplete = (marks: Marks) =>

@@ -42,6 +42,15 @@ export function markOf(q: Question, ticks: Ticks): Mark {
   return { motion_id, choice: 'agree', ...(hasOptions(q) && { options }) }
 }
 
+/** The ticks that come to a stored answer; the reverse of `markOf`. */
+export function ticksOf(q: Question, mark?: { choice: string; options?: string[] | null }): Ticks {
+  const last = boxesOf(q).length - 1
+  if (mark?.choice === 'invalid') return { boxes: [], note: 'spoiled' }
+  if (mark?.choice === 'oppose') return { boxes: [last - 1] }
+  if (mark?.choice !== 'agree') return { boxes: [last] }
+  return { boxes: hasOptions(q) ? q.options!.flatMap((o, i) => (mark.options?.includes(o.code) ? [i] : [])) : [0] }
+}
+
 export function markInWords(q: Question, mark?: { choice: string; options?: string[] | null }): string {
   if (mark?.choice === 'invalid') return '无效'
   if (mark?.choice === 'oppose') return boxesOf(q).slice(-2)[0]!

@@ -21,6 +21,7 @@ const ICONS: Partial<Record<Matter['code'], IconName>> = {
   paper_no_longer_late: 'clock',
   receipt_missing: 'clipboard-list',
   paper_unconfirmed: 'users',
+  sheets_differ: 'users',
   answers_waiting: 'phone',
   correction_waiting: 'house',
 }
@@ -42,6 +43,8 @@ const advice = computed((): string => {
       return '请照着原件再录一遍；录错户的，撤回。'
     case 'paper_unconfirmed':
       return own ? '是您录入的。' : `${names}录入的，各人录的须由别人核对。`
+    case 'sheets_differ':
+      return `请业主在手机上选一张，或由${own ? '同事' : '没有录后一张的人'}对照原件确认先后。`
     case 'correction_waiting':
       return own ? '是您提出的，请同事登录复核。' : `${names}提出的，可以更正，也可以不更正。`
     case 'answers_waiting':

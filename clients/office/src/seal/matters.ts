@@ -16,7 +16,8 @@ export const countMatter = (motion: Motion | undefined, code: Matter['code']): n
 export const isSealWaiting = (motion: Motion): boolean => motion.status === 'counting' && !!motion.open_matters?.length
 
 /** Whether only a colleague can finish a matter, because the caller typed or proposed all of it. */
-export const needsColleague = ({ code, own }: Matter): boolean => own && code === 'paper_unconfirmed'
+export const needsColleague = ({ code, own }: Matter): boolean =>
+  own && (code === 'paper_unconfirmed' || code === 'sheets_differ')
 
 /** Where a matter is finished: the icon and words of its button, and its address in the console. */
 export interface Remedy {
@@ -43,6 +44,8 @@ export function findRemedy(motion: Motion, matter: Matter): Remedy {
       return { icon: 'clipboard-list', words: '补办登记', link: typing }
     case 'paper_unconfirmed':
       return { icon: 'check-check', words: `核对${these} 张`, link: page + '?do=check_papers' }
+    case 'sheets_differ':
+      return { icon: 'check-check', words: '确认以哪张为准', link: page + '?tab=conflicts' }
     case 'answers_waiting':
       return { icon: 'check-check', words: '核对手机作答', link: '/waiting-answers?motion=' + motion.id }
     case 'correction_waiting':

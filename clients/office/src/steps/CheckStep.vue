@@ -118,6 +118,7 @@ async function confirm(): Promise<void> {
   const params = { path: toPaper() }
   const { standing } = await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params }))
   misread.delete(params.path.voter_id)
+  shownScans.delete(params.path.voter_id) // a further sheet of hers may wait
   const words = paper.value!.invalid_reason === 'late' ? '已核对，逾期交回，不计入。' : OUTCOMES[standing]
   await finish(words, ['counted', 'invalid'].includes(standing))
 }
@@ -217,7 +218,8 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       >
         <template v-if="paper" #correction>
           <span class="soft">
-            · {{ fullDay(paper.signed_on) }}{{ paper.relation === 'owner' ? '' : CODES.relation[paper.relation] }}签名
+            · {{ paper.sheet ? `这一户有几张，现在核对第 ${paper.sheet} 张：` : '' }}{{ fullDay(paper.signed_on)
+            }}{{ paper.relation === 'owner' ? '' : CODES.relation[paper.relation] }}签名
           </span>
           <button type="button" class="link" @click="isRetracting = true">录错撤回</button>
         </template>
@@ -245,6 +247,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       :motion-id="id"
       :voter-id="paper.voter_id"
       :label="labelOf(paper)"
+      :sheet="paper.sheet"
       @close="isRetracting = false"
       @retracted="noteRetraction"
     />

@@ -22,6 +22,7 @@ import {
 } from '../papers/receipts'
 import RetractDialog from '../papers/RetractDialog.vue'
 import ScanDesk from '../papers/ScanDesk.vue'
+import type { TypedSheet } from '../papers/sheets'
 import { usePile } from '../papers/usePile'
 import ActionNote from '../parts/ActionNote.vue'
 import BigFigure from '../parts/BigFigure.vue'
@@ -55,7 +56,7 @@ const receiptForm = ref<InstanceType<typeof BatchForm>>()
 const readings = ref<InstanceType<typeof DifferentReadings>>()
 const latest = ref<Entered>()
 const warned = reactive(new Set<string>())
-const retracting = ref<{ voterId: string; label: string }>()
+const retracting = ref<{ voterId: string; label: string; sheet: number }>()
 const isCorrecting = ref(false)
 const batch = ref<Batch>() // once it is logged on this page
 const isLineAsked = ref<boolean>() // where the clerk has said so herself
@@ -67,6 +68,7 @@ onScopeDispose(() => clearTimeout(timer))
 const mayEnter = computed(() => props.motion.allowed.includes('enter_paper'))
 const isClosed = computed(() => props.motion.status === 'counting')
 const entered = computed(() => props.papers.filter((paper) => paper.state !== 'retracted' && !paper.accepted))
+const unit = computed(() => (isVote || entered.value.some((paper) => paper.sheet > 1) ? '张' : '户'))
 const findPaper = (voterId: string): Paper | undefined => props.papers.find((paper) => paper.voter_id === voterId)
 const unlogged = computed(() => (isClosed.value && mayEnter.value ? entered.value.filter(awaitsReceipt) : []))
 const line = computed(() => findLineToType(props.receipts, props.motion))
@@ -96,7 +98,7 @@ const detail = computed((): string => {
   if (isVote)
     return length + unentered.value ? `已录入 ${count(length)}/${count(length + unentered.value)} 张` : '还没有录入'
   const waiting = entered.value.filter((paper) => paper.state === 'unconfirmed').length
-  return `已录入 ${length} 户` + (waiting ? `，其中 ${waiting} 户没有计入` : '')
+  return `已录入 ${length} ${unit.value}` + (waiting ? `，其中 ${waiting} ${unit.value}没有计入` : '')
 })
 const progress = computed((): { label: string; value: number } => {
   const sheets = isVote && unentered.value ? (line.value?.sheets ?? 0) : 0
@@ -225,32 +227,27 @@ async function saveBatch(store: () => Promise<Batch | undefined>): Promise<void>
   })
 }
 
-const retract = useAction(async (voterId: string) => {
+const retract = useAction(async (voterId: string, sheet: number) => {
   const params = { path: { id, voter_id: voterId } }
-  const body = { reason: '录错户了' }
+  const body = { reason: '录错户了', sheet }
   await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/retraction', { params, body }))
   await resume()
 })
 
-function takeBack(voterId: string, label: string): void {
-  if (findPaper(voterId)?.accepted)
-    retracting.value = { voterId, label } // that cannot be entered again
-  else void retract.run(voterId)
+function takeBack(voterId: string, label: string, { sheet, accepted }: TypedSheet): void {
+  if (accepted)
+    retracting.value = { voterId, label, sheet } // that cannot be entered again
+  else void retract.run(voterId, sheet)
 }
 
-/** A scan belongs to its printed sheet, so a correction keeps it only by that sheet's code. */
-function findScannedCode(voterId: string): string | undefined {
-  const { accepted, scan_missing: lacksScan, codes } = findPaper(voterId)!
-  return accepted || lacksScan ? undefined : codes?.slice(-1)[0]
-}
-
-async function openVoter(voterId: string): Promise<void> {
+/** Opens a door that was picked. With `sheet` it is that sheet's correction; a door that has a paper asks otherwise. */
+async function openVoter(voterId: string, sheet?: number | 'pending'): Promise<void> {
   isCorrecting.value = entered.value.some((paper) => paper.voter_id === voterId) || !!findPaper(voterId)?.accepted
   isByDoor.value = true
   emit('open')
   await nextTick()
   if (asksFirst.value) pickedVoter = voterId
-  else if (isCorrecting.value) await form.value?.correct(voterId, findScannedCode(voterId))
+  else if (sheet) await form.value?.correct(voterId, sheet)
   else await form.value?.openVoter(voterId)
 }
 onMounted(() => typeof route.query.voter === 'string' && mayEnter.value && openVoter(route.query.voter))
@@ -264,7 +261,7 @@ defineExpose({ openVoter })
         没有纸质的
       </button>
       <p v-if="isOpened" class="n">
-        <BigFigure size="small" v-bind="progress" :unit="isVote ? '张' : '户'" />
+        <BigFigure size="small" v-bind="progress" :unit="unit" />
         <small class="links">
           <button v-if="picture" class="link" @click="putAside">跳过这张</button>
           <button v-if="showsScans" class="link" @click="showsScans = false">收起照片</button>
@@ -277,7 +274,12 @@ defineExpose({ openVoter })
     </template>
     <CountingDesk :is-off="!showsScans">
       <template #paper="{ band }"><ScanDesk :pile="pile" :picture="picture" :band="band" /></template>
-      <DifferentReadings v-if="motion.paper_check === 'double'" ref="readings" :motion-id="id" @correct="openVoter" />
+      <DifferentReadings
+        v-if="motion.paper_check === 'double'"
+        ref="readings"
+        :motion-id="id"
+        @correct="openVoter($event, 'pending')"
+      />
       <template v-if="asksFirst">
         <BatchForm
           ref="receiptForm"
@@ -315,15 +317,15 @@ defineExpose({ openVoter })
         @shown="noteShown"
         @aside="putAside"
       >
-        <template #correction="{ voterId, label }">
-          <small v-if="findPaper(voterId)?.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
+        <template #correction="{ voterId, label, sheet }">
+          <small v-if="sheet.own_acceptance" class="soft">（您计入的，要撤回须由同事办理）</small>
           <button
             v-else-if="motion.paper_check === 'single'"
             type="button"
             class="link"
-            @click="takeBack(voterId, label)"
+            @click="takeBack(voterId, label, sheet)"
           >
-            {{ findPaper(voterId)?.accepted ? '计错了' : '录错户了' }}，撤回
+            {{ sheet.accepted ? '计错了' : '录错户了' }}，撤回
           </button>
           <small v-else class="soft">（录错户的，请同事核对时撤回）</small>
         </template>
@@ -340,7 +342,7 @@ defineExpose({ openVoter })
       </ActionNote>
       <ActionNote :refused="surplusRefused ?? goOn.refused.value ?? next.failed.value" />
       <OwnTotals v-if="entered.length" :totals="totals" />
-      <TypedPapers :papers="entered" :few="few" :is-vote="isVote" :warned="warned" @correct="openVoter" />
+      <TypedPapers :papers="entered" :few="few" :is-vote="isVote" :unit="unit" :warned="warned" @correct="openVoter" />
     </CountingDesk>
     <template #foot>
       <ActionNote :refused="pass.refused.value" />
