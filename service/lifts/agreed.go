@@ -186,7 +186,7 @@ func (s *State) Home(propertyID string) *HomeState {
 // LinkMotion records which owners' motion (表决事项) votes on the current version of a lift plan. The motion must be a
 // special one (特别事项) without options, have the subject "lift", and be put to the owners of the plan's stairwell,
 // building or estate. It returns ErrVoted if the motion already linked to this version currently counts as passed or
-// undetermined.
+// is suspended.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
@@ -251,7 +251,7 @@ func (s *Service) linkVersion(tx *gorm.DB, held *model.LiftPlan, m *model.Motion
 	if err != nil {
 		return nil, err
 	}
-	if err := refuseDecided(p.findVerdict(d)); err != nil {
+	if err := refuseDecided(p.findVerdict(d), d.IsSuspendedFor(p.asOption())); err != nil {
 		return nil, err
 	}
 	err = tx.Exec("UPDATE lift_plan_versions SET motion_id = ?, voted_version = 0 WHERE plan_id = ? AND version = ?",

@@ -18,9 +18,11 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, state *State
 		return []string{}, nil
 	}
 	db := s.DB.Read(ctx)
-	verdict := state.Verdict
-	if state.Record != nil { // Despite an offline record, the owners can still hold a vote in Gongdi.
-		verdict = voting.VerdictNone
+	mayVote := func() error {
+		if state.Record != nil { // Despite an offline record, the owners can still hold a vote in Gongdi.
+			return nil
+		}
+		return refuseDecided(state.Verdict, state.IsChallenged)
 	}
 	free := func() error { return refuseWithdrawn(p) }
 	return identity.Allowed(caller,
@@ -28,7 +30,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, state *State
 		identity.Step{Name: "withdraw", Right: model.PlanLifts, Refuse: free},
 		identity.Step{Name: "hear", Right: model.PlanLifts, Refuse: free},
 		identity.Step{Name: "note_step", Right: model.PlanLifts, Refuse: free},
-		identity.Step{Name: "tie_motion", Right: model.PlanLifts, Refuse: func() error { return refuseDecided(verdict) }},
+		identity.Step{Name: "tie_motion", Right: model.PlanLifts, Refuse: mayVote},
 		identity.Step{Name: "confirm_revision", Right: model.PlanLifts, Refuse: func() error {
 			_, err := revisionByAnother(db, caller, p.ID)
 			return err
@@ -51,9 +53,9 @@ func refuseWithdrawn(p *model.LiftPlan) error {
 }
 
 // refuseDecided checks that a new vote may be linked to a lift plan version. It returns ErrVoted if the version's
-// existing vote has passed or has an undetermined (待定) result.
-func refuseDecided(verdict voting.Verdict) error {
-	if verdict == voting.VerdictPassed || verdict == voting.VerdictUndetermined {
+// existing vote has passed, even if that decision is suspended until the street office annuls or upholds it.
+func refuseDecided(verdict voting.Verdict, isSuspended bool) error {
+	if verdict == voting.VerdictPassed || isSuspended {
 		return ErrVoted
 	}
 	return nil

@@ -136,3 +136,19 @@ func approvedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme) (*Versio
 func (s *Service) ApprovedVersion(ctx context.Context, row *model.Scheme) (int, error) {
 	return decidedVersion(s.DB.Read(ctx), s.Voting.Key, row, voting.VerdictPassed)
 }
+
+// isSuspended reports whether a scheme version's verdict is undetermined only until the street office annuls or upholds
+// the vote that passed it. A vote that was sealed as undetermined (待定) is final, and can be repeated.
+func isSuspended(tx *gorm.DB, key *evidence.Key, v *Version, verdict voting.Verdict) (bool, error) {
+	if verdict != voting.VerdictUndetermined {
+		return false, nil
+	}
+	d, err := voting.ReadDecision(tx, key, v.As.MotionID)
+	return d.IsSuspendedFor(&model.OptionRef{Type: model.RefScheme, ID: v.Scheme.ID, Version: v.As.Version}), err
+}
+
+// IsSuspended reports whether the vote that passed a scheme version, whose verdict is given, awaits the street office's
+// decision to annul or uphold it.
+func (s *Service) IsSuspended(ctx context.Context, v *Version, verdict voting.Verdict) (bool, error) {
+	return isSuspended(s.DB.Read(ctx), s.Voting.Key, v, verdict)
+}

@@ -22,7 +22,7 @@ import (
 )
 
 // ErrVoted means that a scheme version cannot be put to a vote, because a vote on it is scheduled or running, has
-// passed or is undetermined, or a later version has passed.
+// passed or is suspended, or a later version has passed.
 var ErrVoted = fault.New(fault.Conflict, "scheme_voted", "这一版方案已经交付表决，需要重新表决的，请编制新版本")
 
 // LinkMotion sets the motion that votes on a scheme's current version. The motion must be an owners' vote whose subject
@@ -93,8 +93,8 @@ func describeLinked(tx *gorm.DB, row *model.Scheme, motionID string) (string, er
 }
 
 // checkVotable returns an error if the scheme's current version cannot be put to a vote. That is so if the version is
-// unpublished or has already passed, or if a vote on it is unfinished or has a disputed result (待定). A version that the
-// owners rejected may be put to a vote again.
+// unpublished or has already passed, or if a vote on it is unfinished or suspended. A version that the owners
+// rejected, or whose vote was sealed as undetermined (待定), may be put to a vote again.
 func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 	if row.Published != row.Version {
 		return ErrUnshown
@@ -104,7 +104,11 @@ func (s *Service) checkVotable(tx *gorm.DB, row *model.Scheme) error {
 		return err
 	}
 	found, err := verdictOf(tx, s.Voting.Key, row, v.As.Version, v.As.MotionID)
-	if found == voting.VerdictPassed || found == voting.VerdictPending || found == voting.VerdictUndetermined {
+	if err != nil {
+		return err
+	}
+	suspended, err := isSuspended(tx, s.Voting.Key, v, found)
+	if found == voting.VerdictPassed || found == voting.VerdictPending || suspended {
 		return ErrVoted
 	}
 	return err

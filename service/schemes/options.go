@@ -37,8 +37,13 @@ func (s *Service) LinkOption(tx *gorm.DB, m *model.Motion, ref *model.OptionRef,
 	if err != nil {
 		return err
 	}
-	if approved >= ref.Version || v.As.MotionID != m.ID &&
-		(verdict == voting.VerdictPending || verdict == voting.VerdictUndetermined) {
+	suspended, err := isSuspended(tx, s.Voting.Key, v, verdict)
+	if err != nil {
+		return err
+	}
+	isUnfinished := verdict == voting.VerdictPending || suspended
+	hasOtherVote := isUnfinished && v.As.MotionID != m.ID
+	if approved >= ref.Version || hasOtherVote {
 		return ErrVoted.At(at, fmt.Sprintf("“%s”第 %d 版已经交付表决，或者更新的版本已经通过", v.As.Title, ref.Version))
 	}
 	return linkVersion(tx, ref.ID, ref.Version, m.ID)

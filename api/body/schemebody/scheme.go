@@ -77,6 +77,7 @@ type SchemeBody struct {
 	Published *time.Time        `json:"published_at,omitempty" doc:"the time at which this version was published; omitted for a draft"`
 	MotionID  string            `json:"motion_id,omitempty" doc:"the id of the owners' vote on this version"`
 	Verdict   voting.Verdict    `json:"verdict" enum:"@verdict"`
+	Suspended bool              `json:"suspended,omitempty" doc:"true if the verdict is undetermined only until the street office annuls or upholds the vote; otherwise an undetermined version can be put to a vote again"`
 	Digest    string            `json:"digest,omitempty" doc:"the SHA-256 digest of the version's content, on which the owners vote"`
 	Reason    string            `json:"reason,omitempty" doc:"the reason why this version replaced the previous one"`
 	CreatedAt time.Time         `json:"created_at"`
@@ -144,6 +145,9 @@ func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, lates
 		return nil, err
 	}
 	if b.Verdict, err = s.VerdictOn(ctx, v); err != nil {
+		return nil, err
+	}
+	if b.Suspended, err = s.IsSuspended(ctx, v, b.Verdict); err != nil {
 		return nil, err
 	}
 	warning, err := s.WarningOn(ctx, v)

@@ -146,9 +146,6 @@ func (f *Facts) nextOfVote() *way.Step {
 		return v.Next()
 	case f.IsVoteOutside && v.State != way.Replaced:
 		return f.offerRecord(way.LiftRecord, v.AskAgain(f.pageLink("ask_owners")))
-	case v.State == way.Undetermined:
-		return cmp.Or(v.Next(), f.at("/lifts/plans/"+f.PlanID, "revise_plan", "修改方案",
-			v.DescribeEnd()+"这一版不能再表决，请修改方案后重新表决。", "修改方案"))
 	}
 	return cmp.Or(v.Next(), v.AskAgain(f.pageLink("ask_owners")))
 }

@@ -133,7 +133,7 @@ func TestStageAndNextStep(t *testing.T) {
 		{"a failed vote is asked again", all(vote(way.Failed), posted), "vote ask_again"},
 		{"a cancelled vote is asked again", vote(way.Cancelled), "vote ask_again"},
 		{"an annulled vote is asked again", vote(way.Annulled), "vote ask_again"},
-		{"an undetermined vote needs a new version", all(vote(way.Undetermined), posted), "vote revise_plan"},
+		{"an undetermined vote is asked again", all(vote(way.Undetermined), posted), "vote ask_again"},
 		{"a passed vote is posted", vote(way.Passed), "agreement post_result"},
 		{"then the homes sign", passed, "agreement collect_signatures …"},
 		{"a refusal is the office's task", all(passed, refused), "agreement collect_signatures"},

@@ -217,14 +217,6 @@ func (p *Progress) nextOfSchemeVote() *way.Step {
 		return cmp.Or(p.prepareScheme(), p.askOwners())
 	case vote.Next() != nil:
 		return vote.Next()
-	case vote.State == way.Undetermined:
-		step := p.writeScheme()
-		step.Detail = vote.DescribeEnd() + "须编制方案的新版本，再交业主表决。"
-		if p.Plan.ID != "" {
-			step.Button = "修改方案"
-			step.Link += "/draft"
-		}
-		return step
 	}
 	return vote.AskAgain(p.askOwners().Link)
 }

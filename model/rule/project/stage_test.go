@@ -177,7 +177,7 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a refused scheme is asked again", all(posted, decided(way.Failed, true)), "vote ask_again task"},
 		{"so is a cancelled vote on it", all(posted, decided(way.Cancelled, false)), "vote ask_again task"},
 		{"and an annulled one", all(posted, decided(way.Annulled, true)), "vote ask_again task"},
-		{"an undetermined one needs a new version", all(posted, decided(way.Undetermined, true)), "vote write_scheme task"},
+		{"an undetermined one is asked again", all(posted, decided(way.Undetermined, true)), "vote ask_again task"},
 		{"a new version is posted", all(posted, decided(way.Failed, true),
 			func(p *Progress) { p.Plan.IsNewerThanVote, p.Plan.ShownUntil = true, "" }), "vote post_scheme task"},
 		{"a passed scheme needs a project", all(published, decided(way.Passed, true)), "vote open_project task"},

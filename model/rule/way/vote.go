@@ -115,8 +115,8 @@ func (v Vote) postResult() *Step {
 		Role: Community, TargetID: v.ID, Button: "去公示", Link: "/motions/" + v.ID}
 }
 
-// AskAgain returns the next step for repeating a vote that did not pass, or was cancelled, annulled or replaced. The
-// argument link is the page where the new vote is drafted.
+// AskAgain returns the next step for repeating a vote that did not pass, stayed undetermined, or was cancelled,
+// annulled or replaced. The argument link is the page where the new vote is drafted.
 func (v Vote) AskAgain(link string) *Step {
 	what := "表决"
 	if v.IsPoll {

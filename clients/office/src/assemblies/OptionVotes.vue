@@ -26,7 +26,7 @@ const tied = computed(() => withStanding(props.tally, 'tied'))
 const unsettled = computed(() => {
   const { outcome, quorum_met, open_seats, next_step } = props.tally
   if (props.tally.caveat) return props.tally.caveat_text
-  if (outcome === 'undetermined') return '无效票或作废的票足以改变结果，暂不能认定，建议重新表决。'
+  if (outcome === 'undetermined') return '无效票或作废的票足以改变结果，不能认定，须重新表决。'
   if (!quorum_met) return '参与人数或面积未达到三分之二，须重新表决。'
   if (tied.value.length) return `${namesOf(tied.value)}票数相同，须${next_step === 'lot' ? '抽签决定' : '再次投票'}。`
   if (outcome === 'passed') return ''

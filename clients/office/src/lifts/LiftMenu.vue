@@ -23,9 +23,10 @@ const close = () => (form.value = undefined)
 const state = computed(() => props.page.agreement)
 const outside = computed(() => state.value.homes.filter((home) => !home.joins))
 const maySign = computed(() => props.page.plan.allowed.includes('enter_signature'))
-const mayLinkVote = computed(
-  () => !props.page.vote_statuses[id] || ['not_passed', 'annulled', 'replaced'].includes(state.value.verdict),
-)
+const mayLinkVote = computed(() => {
+  if (state.value.verdict === 'undetermined') return props.page.plan.allowed.includes('tie_motion')
+  return !props.page.vote_statuses[id] || ['not_passed', 'annulled', 'replaced'].includes(state.value.verdict)
+})
 defineExpose({ maySign, sign: () => (form.value = 'sign') })
 
 const warnings = ref<string[]>([])

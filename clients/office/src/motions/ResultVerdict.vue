@@ -56,9 +56,9 @@ const why = computed(() => {
   if (props.tally.outcome === 'passed') return measures + '都达到比例。'
   if (props.tally.outcome === 'undetermined') {
     if (props.tally.voided?.heads)
-      return `${props.tally.voided.heads} 户的票作废后没有重新投票，连同有争议的票，可能改变结果。`
+      return `${props.tally.voided.heads} 户的票作废后没有重新投票，连同有争议的票，可能改变结果，须重新表决。`
     const papers = props.tally.readings?.disputable.heads ?? 0
-    return `${papers} 户的票填写不清或者共有人意见不一，是否计入参与将改变结果。`
+    return `${papers} 户的票填写不清或者共有人意见不一，是否计入参与将改变结果，须重新表决。`
   }
   return props.tally.quorum_met ? `参与的${who}已达到比例，同意的未达到。` : `参与的${who}未达到比例。`
 })

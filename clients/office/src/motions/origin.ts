@@ -19,9 +19,9 @@ export interface Origin {
   motionId?: string
 }
 
-type Scheme = Pick<Schema['SchemeListBody'], 'id' | 'scope' | 'verdict'>
+type Scheme = Pick<Schema['SchemeListBody'], 'id' | 'scope' | 'verdict'> & { suspended?: boolean }
 
-const needsVote = (scheme: Scheme): boolean => !['pending', 'passed', 'undetermined'].includes(scheme.verdict)
+const needsVote = (scheme: Scheme): boolean => !['pending', 'passed'].includes(scheme.verdict) && !scheme.suspended
 
 export async function loadEstateName(id: string): Promise<string> {
   if (!id) return ''

@@ -29,7 +29,7 @@ async function withdraw(reason: string) {
   await want(api.POST('/api/v1/staff/schemes/{id}/withdraw', { params, body: { reason } }))
   emit('changed')
 }
-const needsVote = computed(() => !props.scheme.motion_id || ['not_passed', 'annulled', 'replaced'].includes(props.scheme.verdict))
+const needsVote = computed(() => !props.scheme.motion_id || (['not_passed', 'undetermined', 'annulled', 'replaced'].includes(props.scheme.verdict) && !props.scheme.suspended))
 const voteLink = '/motions/new?scheme=' + props.scheme.id
 const isPosted = computed(() => !!props.scheme.publicity?.notice_id)
 const isBeingShown = computed(() => (props.scheme.publicity?.ends_on ?? '') >= dateOf())

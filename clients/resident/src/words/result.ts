@@ -127,7 +127,7 @@ function bar(has: number, of: number, missing: number, unit: string, did: string
 
 /** reasonOf says in one sentence why a motion did not pass. */
 export function reasonOf(t: Tally): string {
-  if (t.outcome === 'undetermined') return '有几张票怎么算还有争议，社区弄清楚后会公布。'
+  if (t.outcome === 'undetermined') return '有几张票怎么算没有定论，这次定不下来，要重新投票才能定。'
   const lacking = (t.quorum_met ? t.approval_threshold : t.quorum_threshold)?.lacking
   if (t.outcome !== 'not_passed' || !lacking) return ''
   const who = t.rule.code === 'willingness' ? '户' : '位业主'
