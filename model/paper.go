@@ -48,6 +48,9 @@ type PaperReceipt struct {
 	StruckAt     *time.Time
 	StruckBy     string
 	StruckReason string
+	// StrikeProposedBy is the clerk who asked a colleague to strike the entry, and ProposedReason is her reason.
+	StrikeProposedBy string
+	ProposedReason   string
 }
 
 // Scrutineer is an owner appointed to check the entry of paper ballots (监票人).

@@ -191,6 +191,9 @@ func (s *Service) addIntake(ctx context.Context, m *model.Motion, r *document.Re
 		if p.OfAnswers {
 			way = "手机"
 		}
+		if p.StruckAt != nil && p.StrikeProposedBy != "" {
+			p.StruckReason += "；经两名工作人员确认"
+		}
 		r.Intake = append(r.Intake, document.PaperReceipt{
 			At: p.ReceivedAt, Way: way, Place: p.Place, Sheets: p.Sheets, Collectors: p.Names,
 			Struck: p.StruckReason,

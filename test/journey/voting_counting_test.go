@@ -98,6 +98,7 @@ func (d countingDay) attachAndCorrect() {
 	d.Post(d.checker, ballot(1)+"/confirm", nil).Want(200)
 
 	d.Post(d.clerk, box+"/strike", fields{"reason": "见证人写错"}).Want(200)
+	d.Post(d.checker, box+"/strike", fields{}).Want(200) // The log has more papers than are typed.
 	d.attach(box).Want(409)
 	d.wantWaiting("unconfirmed unconfirmed unconfirmed unconfirmed", 2, 3)
 	d.attach(d.logBox(3, "甲某", "丙某")).Want(200)

@@ -32,7 +32,8 @@ func (h *handlers) registerPapers(a *api.API) {
 	api.Handle(a, h.onMotion(staff.CreateRoute("/motions/{id}/receipts", tag,
 		"record in the receipt log that paper ballots came in", model.EnterPaper)), h.receivePapers)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/receipts/{receipt_id}/strike", tag,
-		"strike a line of the receipt log; it stays listed, with the reason", model.CheckPaper)), h.strikeReceipt)
+		"strike a line of the receipt log; in an owners' vote, one with untyped papers needs a colleague's request too",
+		model.CheckPaper)), h.strikeReceipt)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/receipts", tag, "the receipt log of paper ballots",
 		model.CheckPaper)),
 		h.receivedPapers)
@@ -112,6 +113,22 @@ type receiptBody struct {
 
 	AlreadyEntered bool   `json:"already_entered,omitempty" doc:"true if the papers had been typed before they were logged (补登)"`
 	LateReason     string `json:"late_reason,omitempty" doc:"the street office's reason for logging the papers after the first end of counting"`
+
+	StrikeProposal *strikeProposalBody `json:"strike_proposal,omitempty" doc:"the request to strike this line, while it awaits a colleague"`
+}
+
+type strikeProposalBody struct {
+	By     api.StaffName `json:"by"`
+	Own    bool          `json:"own" doc:"true if the caller made the request, and so cannot confirm it"`
+	Reason string        `json:"reason"`
+}
+
+func newStrikeProposal(caller model.Caller, r *model.PaperReceipt) *strikeProposalBody {
+	if r.StrikeProposedBy == "" || r.StruckAt != nil {
+		return nil
+	}
+	return &strikeProposalBody{By: api.StaffName{ID: r.StrikeProposedBy}, Own: caller.IsAccount(r.StrikeProposedBy),
+		Reason: r.ProposedReason}
 }
 
 func receiptOf(r ballot.LoggedReceipt) receiptBody {
@@ -138,14 +155,23 @@ func (h *handlers) strikeReceipt(ctx context.Context, in *struct {
 	api.IDPath
 	ReceiptID string `path:"receipt_id"`
 	Body      struct {
-		Reason string `json:"reason" minLength:"1" maxLength:"500"`
+		Reason   string `json:"reason,omitempty" maxLength:"500" doc:"required, except to confirm or withdraw a strike_proposal"`
+		Withdraw bool   `json:"withdraw,omitempty" doc:"withdraws or declines the strike_proposal, so that the line stays valid"`
 	}
-}) (*api.Body[receiptBody], error) {
-	line, err := h.Voting.Ballots.StrikeReceipt(ctx, api.Caller(ctx), in.ID, in.ReceiptID, in.Body.Reason)
+}) (_ *api.Body[receiptBody], err error) {
+	caller := api.Caller(ctx)
+	var line *ballot.LoggedReceipt
+	if in.Body.Withdraw {
+		line, err = h.Voting.Ballots.KeepReceipt(ctx, caller, in.ID, in.ReceiptID)
+	} else {
+		line, err = h.Voting.Ballots.StrikeReceipt(ctx, caller, in.ID, in.ReceiptID, in.Body.Reason)
+	}
 	if err != nil {
 		return nil, err
 	}
-	return api.Answer(receiptOf(*line)), nil
+	body := receiptOf(*line)
+	body.StrikeProposal = newStrikeProposal(caller, &line.PaperReceipt)
+	return api.Answer(body), nil
 }
 
 func (h *handlers) receivedPapers(ctx context.Context, m *model.Motion,
@@ -156,6 +182,7 @@ func (h *handlers) receivedPapers(ctx context.Context, m *model.Motion,
 	}
 	log := api.AllOf(rows, receiptOf)
 	for i := range rows {
+		log.Items[i].StrikeProposal = newStrikeProposal(api.Caller(ctx), &rows[i].PaperReceipt)
 		if log.Items[i].Room, err = h.Voting.Ballots.CountFreeSheets(ctx, m, &rows[i].PaperReceipt); err != nil {
 			return nil, err
 		}

@@ -97,57 +97,6 @@ func checkLateReceipt(caller model.Caller, m *lockedMotion, reason string) (stri
 	return reason, nil
 }
 
-// ErrReceiptStruck is returned when a receipt log entry has already been struck out (作废).
-var ErrReceiptStruck = fault.New(fault.Conflict, "receipt_struck", "这条收票登记已经作废")
-
-// StrikeReceipt strikes out (作废) a wrong entry of the receipt log (收票登记), with a reason. The entry no longer counts in
-// the totals, but stays on record and is printed; staff log the correct data as a new entry. Paper ballots that were
-// entered after the close and linked to it stop counting until they are linked to another entry. The
-// write-offs (核销) are withdrawn, because they rest on the numbers in the log.
-func (s *Service) StrikeReceipt(ctx context.Context, caller model.Caller, motionID, id,
-	reason string) (*LoggedReceipt, error) {
-	var line LoggedReceipt
-	err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		m, err := s.LockMotion(tx, motionID)
-		if err != nil {
-			return err
-		}
-		if err := takesPaper(m, s.Now()); err != nil {
-			return err
-		}
-		stored, err := store.One[model.PaperReceipt](tx, "receipt "+id, receiptOfMotion, motionID, id)
-		switch {
-		case err != nil:
-			return err
-		case stored.StruckAt != nil:
-			return ErrReceiptStruck
-		case stored.OfAnswers:
-			return ErrReceiptOfAnswers
-		}
-		now := s.Now()
-		line.PaperReceipt = *stored
-		line.StruckAt, line.StruckBy, line.StruckReason = &now, caller.ID, reason
-		if err := store.Update(tx, "strike papers of motion "+motionID, id, &line.PaperReceipt); err != nil {
-			return err
-		}
-		if err := s.detachFromReceipt(tx, caller, m, &line.PaperReceipt); err != nil {
-			return err
-		}
-		m.WriteOffs = nil
-		if err := motion.Save(tx, m); err != nil {
-			return err
-		}
-		if line.Names, err = s.DecryptNames(receiptCollectors, line.Collectors); err != nil {
-			return err
-		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.EnterPaper, m, "strike_receipt", reason)
-	})
-	if err == nil {
-		s.Tallies.Drop(motionID)
-	}
-	return &line, err
-}
-
 // LoggedReceipt is an entry of the receipt log (收票登记), with the decrypted names of the collectors.
 type LoggedReceipt struct {
 	model.PaperReceipt

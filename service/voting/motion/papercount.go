@@ -17,8 +17,19 @@ import (
 type PaperCount struct {
 	Logged    int // the papers on the log's valid lines
 	Unentered int // the logged papers that are not typed, written off or not
+	// StrikeProposers holds the IDs of the staff whose requests to strike a line await a colleague.
+	StrikeProposers []string
 
 	typedAt map[VoterSheet]time.Time // when the latest version of each sheet was typed
+	batches map[string]vote.Batch    // the log's valid lines, by ID
+	typed   []time.Time              // when each typed paper was typed
+}
+
+// AwaitsPapersOf reports whether fewer papers would be untyped without one line of the log.
+func (c PaperCount) AwaitsPapersOf(lineID string) bool {
+	others := maps.Clone(c.batches)
+	delete(others, lineID)
+	return vote.CountUntyped(slices.Collect(maps.Values(others)), c.typed) < c.Unentered
 }
 
 // VoterSheet identifies one of the sheets that a voter handed in.
@@ -34,7 +45,7 @@ func (c PaperCount) HasTyped(sheet VoterSheet) bool { return !c.typedAt[sheet].I
 func (c PaperCount) IsEmpty() bool { return c.Logged == 0 && len(c.typedAt) == 0 }
 
 const (
-	validReceipts = `SELECT motion_id, sheets, received_at, at, already_entered FROM paper_receipts
+	validReceipts = `SELECT id, motion_id, sheets, received_at, at, already_entered, strike_proposed_by FROM paper_receipts
 WHERE motion_id IN ? AND struck_at IS NULL AND of_answers = 0`
 	typedPapers = `SELECT b.motion_id, b.voter_id, b.sheet_number, b.cast_at FROM ballots b
 WHERE b.motion_id IN ? AND ` + isEnteredPaper
@@ -109,12 +120,16 @@ func newPaperCount(m *model.Motion, lines []model.PaperReceipt, papers []typedPa
 			count.typedAt[p.VoterSheet] = p.CastAt
 		}
 	}
-	batches := make([]vote.Batch, len(lines))
-	for i, line := range lines {
+	count.batches = make(map[string]vote.Batch, len(lines))
+	for _, line := range lines {
 		count.Logged += line.Sheets
-		batches[i] = vote.Batch{Sheets: line.Sheets, From: findFirstTyping(m, &line)}
+		if line.StrikeProposedBy != "" {
+			count.StrikeProposers = slicex.AppendNew(count.StrikeProposers, line.StrikeProposedBy)
+		}
+		count.batches[line.ID] = vote.Batch{Sheets: line.Sheets, From: findFirstTyping(m, &line)}
 	}
-	count.Unentered = vote.CountUntyped(batches, slices.Collect(maps.Values(count.typedAt)))
+	count.typed = slices.Collect(maps.Values(count.typedAt))
+	count.Unentered = vote.CountUntyped(slices.Collect(maps.Values(count.batches)), count.typed)
 	return count
 }
 

@@ -1,10 +1,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
+import { useAction } from '../api/action'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import LoadState from '../parts/LoadState.vue'
-import type { Motion } from '../polls/poll'
+import { isPoll, type Motion } from '../polls/poll'
 import { countMatter } from '../seal/matters'
 import { CODES, dayAndTime } from '../words'
 import AttachDialog from './AttachDialog.vue'
@@ -37,11 +39,14 @@ async function closeAttaching() {
   await props.refresh()
 }
 
-async function strike(reason: string) {
-  const path = { id: props.motion.id, receipt_id: struck.value!.id }
-  await want(api.POST('/api/v1/staff/motions/{id}/receipts/{receipt_id}/strike', { params: { path }, body: { reason } }))
+async function sendStrike(line: Receipt, body: { reason?: string; withdraw?: boolean }): Promise<void> {
+  const path = { id: props.motion.id, receipt_id: line.id }
+  await want(api.POST('/api/v1/staff/motions/{id}/receipts/{receipt_id}/strike', { params: { path }, body }))
   await props.refresh()
 }
+const strike = (reason: string): Promise<void> => sendStrike(struck.value!, { reason })
+const decide = useAction(sendStrike)
+const proposed = computed(() => (isRunning.value ? data.value!.log.filter((line) => line.strike_proposal) : []))
 </script>
 
 <template>
@@ -54,6 +59,13 @@ async function strike(reason: string) {
       登记的张数里还有 {{ unentered }} 张没有录入。张数写错了的，请作废那一条，重新登记。
       <template v-if="typedAhead > 0">另有 {{ typedAhead }} 张录入在登记之前；是同一批的，请作废那一条，勾选“补登”重新登记。</template>
     </p>
+    <p v-for="r in proposed" :key="r.id" class="now-do proposed">
+      <b>{{ r.strike_proposal!.own ? '作废等同事确认' : `${r.strike_proposal!.by.name}要作废一条登记` }}</b>
+      <span>{{ dayAndTime(r.received_at) }}，{{ r.sheets }} 张：{{ r.strike_proposal!.reason }}。作废以后，出结果不再等这些票。</span>
+      <button v-if="!r.strike_proposal!.own" class="button" :disabled="decide.busy.value" @click="decide.run(r, {})">确认作废</button>
+      <button class="link" :disabled="decide.busy.value" @click="decide.run(r, { withdraw: true })">{{ r.strike_proposal!.own ? '撤回' : '不作废' }}</button>
+    </p>
+    <ActionNote :refused="decide.refused.value" />
     <div class="cols">
       <section class="card">
         <h2>收票登记</h2>
@@ -63,7 +75,7 @@ async function strike(reason: string) {
           <tbody>
             <tr v-for="r in data!.log" :key="r.id" :class="{ struck: r.struck }">
               <td>{{ dayAndTime(r.received_at) }}</td><td>{{ CODES.receipt_way[r.way] }}</td><td>{{ r.place }}<small v-if="r.already_entered" class="remark">补登</small><small v-if="r.late_reason" class="remark">计票期后登记：{{ r.late_reason }}</small></td><td>{{ r.collectors?.join('、') }}</td><td class="n">{{ r.sheets }}</td>
-              <td class="n"><span v-if="r.struck">作废：{{ r.struck }}</span><button v-else-if="isRunning" class="link" @click="struck = r">作废</button></td>
+              <td class="n"><span v-if="r.struck">作废：{{ r.struck }}</span><span v-else-if="r.strike_proposal && isRunning" class="tag wait">作废待确认</span><button v-else-if="isRunning" class="link" @click="struck = r">作废</button></td>
             </tr>
           </tbody>
         </table>
@@ -79,6 +91,7 @@ async function strike(reason: string) {
   <AttachDialog v-if="isAttaching" :motion="motion" @close="closeAttaching" />
   <DeedDialog v-if="struck" title="作废这条登记？" deed="作废" stay="不作废" reason="作废的原因" :run="strike" @close="struck = undefined">
     <p>{{ dayAndTime(struck.received_at) }}，{{ struck.sheets }} 张。作废的一行仍会列出，不再计入张数。截止后凭它录入的票暂不计入，须另行对应。</p>
+    <p v-if="!isPoll(motion) && (unentered || motion.write_offs?.length)">这一条还有票没录入的，同事确认以后才作废。</p>
     <p v-if="motion.write_offs?.length">已有的核销随之撤回。</p>
     <p v-if="!mayLog" class="late">{{ LOGGED_BY_STREET }}</p>
   </DeedDialog>
