@@ -18,7 +18,7 @@ const unentitledDetail = "1 unentitled"
 // row must be locked, and its result not yet final (封存).
 //
 // Where possible it takes back just the invalid paper entries (录错撤回), so that a ballot which the owner really cast
-// still counts. If an invalid version would still stand after that, it voids all versions of the voter's ballot
+// still counts. If an invalid version would still stand after that, it voids the voter's ballot
 // instead. The argument reason may be printed in the vote's result, so it must not name anybody.
 func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, ballotIDs []string,
 	reason string) error {
@@ -43,39 +43,52 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 		return motion.ClosedError(m)
 	}
 	if plan.MustVoid {
-		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error { return s.voidCurrentBallot(r, m, voter, reason) })
+		return motion.KeepAuthentic(r.Tx, s.Vault, m, func() error {
+			return s.voidCurrentBallot(r, m, voter, ballotIDs, reason)
+		})
 	}
 	r.Describe("撤回本户在表决“%s”中的纸质票，撤回后不能恢复；本户自己投过的票照常计入", m.Title)
 	return s.Ballots.RetractStruck(r.Tx, r.Caller.ID, voter, plan, reason)
 }
 
-// voidCurrentBallot voids all versions of a voter's ballot and notifies the owners. This cannot be reverted, because
-// the voiding becomes part of the vote's authenticated history.
-func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *model.RollVoter, reason string) error {
+// voidCurrentBallot voids a voter's ballot, and notifies the owners unless a paper takes its place. This cannot be
+// reverted, because the voiding becomes part of the vote's authenticated history.
+func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *model.RollVoter, ballotIDs []string,
+	reason string) error {
 	if err := s.Ballots.CheckAuthentic(r.Tx, voter); err != nil {
 		return err
 	}
 	m.UpdatedAt = s.Now()
-	again := "本户可以重新投票"
-	if !m.UpdatedAt.Before(m.ClosesAt) {
-		again = "投票已经截止"
-	}
-	r.Describe("作废本户在表决“%s”中的票，更早的票也不再计入，作废后不能恢复；%s。结果公告写明作废，足以改变结论的，结果为待定", m.Title, again)
-	if voter.OpenConflict > 0 || voter.Unconfirmed > 0 {
-		r.Describe("本户待确认的纸质票一并作废，须重新录入")
-	}
+	hadPendingPaper := voter.OpenConflict > 0 || voter.Unconfirmed > 0
 	voided := model.VoidedBallot{MotionID: m.ID, VoterID: voter.ID, Ref: voter.Ref, Reason: reason, VoidedAt: m.UpdatedAt}
-	if err := s.Ballots.Void(r.Tx, voided, true); err != nil {
+	hasPaper, err := s.Ballots.VoidStruck(r.Tx, voided, voter, ballotIDs)
+	if err != nil {
 		return err
+	}
+	if hasPaper {
+		r.Describe("作废本户在表决“%s”中的手机票，作废后不能恢复；本户的纸质票不受影响。结果公告写明作废", m.Title)
+	} else {
+		describeVoiding(r, m, hadPendingPaper)
 	}
 	event := model.MotionEvent{Kind: model.EventVoided, Reason: reason, Detail: unentitledDetail}
 	if err := s.RecordEvent(r.Ctx, r.Tx, r.Caller, m, event); err != nil {
 		return err
 	}
-	if err := motion.Save(r.Tx, m); err != nil {
+	if err := motion.Save(r.Tx, m); err != nil || hasPaper {
 		return err
 	}
 	return s.notifyOfVoiding(r.Tx, m, voided)
+}
+
+func describeVoiding(r *endings.Run, m *model.Motion, hadPendingPaper bool) {
+	again := "本户可以重新投票"
+	if !m.UpdatedAt.Before(m.ClosesAt) {
+		again = "投票已经截止"
+	}
+	r.Describe("作废本户在表决“%s”中的票，更早的票也不再计入，作废后不能恢复；%s。结果公告写明作废，足以改变结论的，结果为待定", m.Title, again)
+	if hadPendingPaper {
+		r.Describe("本户待确认的纸质票一并作废，须重新录入")
+	}
 }
 
 // StrikeCandidate withdraws a candidate from an election because the candidacy was ruled invalid (作废). The argument a
