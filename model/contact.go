@@ -22,6 +22,7 @@ type WrongNumber struct {
 	OwnerID    string `gorm:"primaryKey"`
 	PhoneIndex string `gorm:"primaryKey"`
 	At         time.Time
+	Reopened   string // the bindings that went back for verification, as JSON
 }
 
 // SmsRefusal says that the holder of a number wants no SMS, about any home.

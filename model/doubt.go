@@ -121,6 +121,9 @@ type Act struct {
 	Counts      bool       // the act counts or is waiting to count; false for a replaced or invalid ballot
 	PublishedAt *time.Time // when the ballot's vote was published; the owners of that day are its voters
 	RollOwners  string     // comma-separated IDs of the owners on the voter roll
+
+	IsInPoll   bool `json:"-"` // a ballot of a willingness poll
+	IsUnsealed bool `json:"-"` // a ballot of a vote that is not sealed yet
 }
 
 // SeenEntry records that an owner has dismissed the notification of something that staff entered in the home's name,

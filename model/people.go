@@ -50,7 +50,17 @@ type Binding struct {
 	PhoneEnteredAt *time.Time // Owner.PhoneEnteredAt of the listed phone number that verified the binding
 	WasReopened    bool       // a change of owners once sent the binding back for verification
 	LostNumber     bool       // it ended because staff took back the number that had verified it
+	ReopenedFor    Reopening  // why it was last sent back for verification, if that has consequences of its own
 }
+
+// Reopening is a reason for sending a verified binding back for verification.
+type Reopening string
+
+// The reasons that Binding.ReopenedFor stores.
+const (
+	ReopenedForSale        Reopening = "sale"         // its owner has transferred the home, and asks for nothing
+	ReopenedForWrongNumber Reopening = "wrong_number" // staff marked the number that had verified it as wrong
+)
 
 // BarsAccount reports whether staff ended the binding in a way that leaves the account's later requests for the home to
 // a clerk. Taking back a typed number corrects the office's own mistake, and bars nobody.

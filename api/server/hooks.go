@@ -94,6 +94,9 @@ func (s *Server) followRegistry(ctx context.Context, tx *gorm.DB,
 	if err := s.Surveys.FollowRegistry(tx, change.EstateID); err != nil {
 		return nil, err
 	}
+	if err := s.Doubts.RerankTenants(tx, change.Caller.ID, change.EstateID); err != nil {
+		return nil, err
+	}
 	return s.Voting.FollowRegistry(ctx, tx, change)
 }
 

@@ -278,7 +278,7 @@ func (s *Server) addRenewal(o Options, key *evidence.Key) {
 		Corrections: s.Corrections}
 	s.Projects = &projects.Service{
 		DB: o.DB, Vault: o.Vault, Audit: s.Audit, Surveys: s.Surveys, Clock: o.Now, BuiltUntil: o.Settings.BuiltUntil,
-		StrongCases: o.Settings.StrongCases, Key: key, Corrections: s.Corrections,
+		StrongCases: o.Settings.StrongCases, Key: key, Corrections: s.Corrections, Voting: s.Voting,
 	}
 	s.Schemes = &schemes.Service{DB: o.DB, Audit: s.Audit, Voting: s.Voting, Notices: s.Notices, Surveys: s.Surveys,
 		Clock: o.Now}

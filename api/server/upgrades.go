@@ -47,6 +47,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 25, Name: "identify the answers of running surveys", Run: s.Surveys.BackfillEntries},
 		{Number: 26, Name: "turn the denials of survey answers into doubts", Run: s.Doubts.BackfillAnswerDenials},
 		{Number: 27, Name: "update the homes of running consent surveys", Run: s.Surveys.BackfillBases},
+		{Number: 28, Name: "name the scrutineers of running votes", Run: s.Voting.Authority.BackfillScrutineerNames},
 	}}
 }
 

@@ -204,12 +204,16 @@ func votingWords() map[string]WordList {
 			{way.PostNotice, "张贴公告"}, {way.PrintPapers, "打印表决票"}, {way.TellGroup, "发到群里"}, {way.ServeHomes, "上门送票"},
 			{way.EnterPapers, "录入表决票"}, {way.TellOwners, "抽查纸质票"}, {way.ResolveDoubts, "核实疑问"},
 		}),
+		"binding_reopening": listOf([]word[model.Reopening]{
+			{model.ReopenedForSale, "房屋已过户"}, {model.ReopenedForWrongNumber, "号码有误"},
+		}),
 		"open_matter": listOf([]word[way.MatterCode]{
 			{way.PapersUnentered, "登记了还没录入"}, {way.PapersUntyped, "已打印，一张也没有录入"}, {way.ReceiptMissing, "缺少收票登记"},
 			{way.PaperUnconfirmed, "等同事核对"}, {way.PaperNoLongerLate, "延长后须重新录入"}, {way.AnswersWaiting, "手机作答还没核对"},
 			{way.CorrectionWaiting, "名册更正等同事确认"}, {way.DenialOpen, "业主否认，尚未核实"}, {way.DoubtOpen, "存疑的票尚未核实"},
 			{way.SheetsDiffer, "同一户的几张票不一致"},
-			{way.CandidateInDoubt, "候选人资格尚未核实"},
+			{way.CandidateInDoubt, "候选人资格尚未核实"}, {way.EndingWaiting, "去世或解除绑定等同事复核"},
+			{way.OwnerQuestioned, "是不是产权人尚未确认"},
 		}),
 		"consent_state":   sortWords(project.ConsentStateWords, project.ConsentStates...),
 		"consent_outcome": sortWords(project.OutcomeWords),

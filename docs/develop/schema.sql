@@ -314,11 +314,13 @@ CREATE TABLE bindings (
   to_answer BOOLEAN NOT NULL DEFAULT FALSE,
   phone_entered_at DATETIME(3) NULL,
   was_reopened BOOLEAN NOT NULL DEFAULT FALSE,
-  lost_number BOOLEAN NOT NULL DEFAULT FALSE
+  lost_number BOOLEAN NOT NULL DEFAULT FALSE,
+  reopened_for VARCHAR(16) NOT NULL DEFAULT ''
 );
 CREATE INDEX bindings_decided ON bindings (status, decided_at);
 CREATE INDEX bindings_listed ON bindings (estate_id, status, until_at, created_at, id);
 CREATE INDEX bindings_property ON bindings (property_id, status);
+CREATE INDEX bindings_reopened ON bindings (reopened_for, estate_id);
 CREATE INDEX bindings_resident ON bindings (resident_id, status);
 CREATE INDEX bindings_unlisted ON bindings (proof, owner_id, relation);
 
@@ -1726,7 +1728,9 @@ CREATE TABLE paper_receipts (
   lock_version INT NOT NULL DEFAULT 0,
   of_answers BOOLEAN NOT NULL DEFAULT FALSE,
   already_entered BOOLEAN NOT NULL DEFAULT FALSE,
-  late_reason VARCHAR(200) NOT NULL DEFAULT ''
+  late_reason VARCHAR(200) NOT NULL DEFAULT '',
+  strike_proposed_by VARCHAR(26) NOT NULL DEFAULT '',
+  proposed_reason VARCHAR(500) NOT NULL DEFAULT ''
 );
 CREATE INDEX paper_receipts_motion ON paper_receipts (motion_id, received_at);
 
@@ -3016,6 +3020,7 @@ CREATE TABLE wrong_numbers (
   owner_id CHAR(26) NOT NULL,
   phone_index VARCHAR(64) NOT NULL,
   at DATETIME(3) NOT NULL,
+  reopened TEXT NULL,
   PRIMARY KEY (owner_id, phone_index)
 );
 

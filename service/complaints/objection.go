@@ -47,7 +47,7 @@ func (s *Service) FileRecordObjection(ctx context.Context, caller model.Caller, 
 // can contact the owner.
 func (s *Service) fileObjection(ctx context.Context, tx *gorm.DB, caller model.Caller, home *registry.BoundHome,
 	f Filing) (_ Filed, err error) {
-	if f.Name, err = s.Vault.Decrypt(registry.BoundNameField, home.Name); err != nil {
+	if f.Name, err = registry.ReadBoundName(tx, s.Vault, home.Name, home.OwnerID); err != nil {
 		return Filed{}, fmt.Errorf("read the name of an objecting owner: %w", err)
 	}
 	f.Category = model.DisputeCategory

@@ -27,6 +27,7 @@ b.signed_on AS day, b.cast_at AS at, b.resident_id, b.grant_id, g.principal_id, 
 (SELECT MAX(c.staff_id) ` + onBallot + ` AND c.word = '') AS checked_by, b.id AS paper_id, b.sheet_id, b.sheet_number,
 b.proof = 'accepted' AS is_accepted, b.representation_id <> '' AS is_of_representative,
 b.relation IN ('owner', 'agent') AS needs_owner, m.published_at, p.owner_ids AS roll_owners, m.decision_ends,
+m.kind = 'willingness' AS is_in_poll, m.stage = 'published' AS is_unsealed,
 (b.version IN (v.current_version, v.unconfirmed, v.open_conflict) OR ` + isCancelledOut + `)
   AND (b.choice <> 'invalid' OR b.staff_id = '') AS counts
 FROM roll_properties p CROSS JOIN roll_voters v ON v.motion_id = p.motion_id AND v.id = p.voter_id

@@ -151,7 +151,11 @@ func (s *Service) findInEstates(db *gorm.DB, estateIDs []string, f Filter) ([]*D
 	if err != nil {
 		return nil, err
 	}
-	derived, err := s.deriveDoubts(db, estateIDs, f, stored)
+	titles, err := s.readTitles(db, estateIDs)
+	if err != nil {
+		return nil, err
+	}
+	derived, err := s.deriveDoubts(db, estateIDs, titles, f, stored)
 	if err != nil {
 		return nil, err
 	}
@@ -184,9 +188,10 @@ func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id stri
 	return nil, cmp.Or[error](err, fault.ErrNotFound)
 }
 
-// readTitles returns the ownership history of the given estates' homes: sales, deaths and accounts found to be
-// impostors.
-func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.OwnershipHistories, error) {
+// readTitles returns the ownership history of the given estates' homes: sales, deaths, tenants who were listed as
+// owners, and doubted accounts. The assumed change records are taken as if they were in effect.
+func (s *Service) readTitles(db *gorm.DB, estateIDs []string,
+	assumed ...*endings.Run) (registry.OwnershipHistories, error) {
 	runs, err := s.Endings.ListApplied(db, estateIDs, registry.KindSale, registry.KindDeath, registry.KindBindingEnd)
 	if err != nil {
 		return nil, err
@@ -205,23 +210,32 @@ func (s *Service) readTitles(db *gorm.DB, estateIDs []string) (registry.Ownershi
 		}
 		return titles.AddEnding(r, d, onPaper)
 	})
-	byKind := slicex.GroupBy(runs, func(r *endings.Run) string { return (*r).Kind })
+	byKind := slicex.GroupBy(append(runs, assumed...), func(r *endings.Run) string { return (*r).Kind })
 	runs = slices.Concat(byKind[registry.KindBindingEnd], byKind[registry.KindDeath], byKind[registry.KindSale])
 	for _, r := range runs {
 		if err := add(r); err != nil {
 			return nil, err
 		}
 	}
-	return titles, nil
+	if len(byKind[registry.KindSale]) > 0 { // A tenant leaves the list by a change of owners.
+		questions, err := registry.ListOwnerQuestions(db, estateIDs)
+		if err != nil {
+			return nil, err
+		}
+		if err := titles.AddTenants(questions); err != nil {
+			return nil, err
+		}
+	}
+	return titles, titles.AddUnverified(db, estateIDs)
 }
 
 // deriveDoubts computes the open disputes (存疑事项) about ballots, signatures and other acts made by someone who may not
 // have been entitled to, for example after a sale or a death. It skips an act that staff have ruled invalid. It also
 // skips an act that they have ruled valid, unless the reason for doubt is now a different one.
-func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, f Filter, stored []*Doubt) ([]*Doubt, error) {
-	titles, err := s.readTitles(db, estateIDs)
-	if err != nil || len(titles) == 0 {
-		return nil, err
+func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, titles registry.OwnershipHistories, f Filter,
+	stored []*Doubt) ([]*Doubt, error) {
+	if len(titles) == 0 {
+		return nil, nil
 	}
 	acts, err := listCandidacies(db, estateIDs)
 	if err != nil {
@@ -288,6 +302,7 @@ var flawWords = map[title.Flaw]string{
 	title.Impostor: "提交的账号不是本人的", title.Dead: "提交时产权人已经去世", title.Sold: "提交人当时已不是产权人",
 	title.NobodyLeft: "签于产权人去世之后，且没有登记继承人", title.NotYetBought: "提交人当时还不是产权人",
 	title.SaleReverted: "提交人取得房屋的登记已撤回", title.LostNumber: "核实账号所凭的电话已撤回",
+	title.WrongNumber: "核实账号所凭的电话已标为号码有误", title.NeverOwned: "名册所列的产权人实为租户或家属",
 }
 
 // checkAct checks an act made in a home's name, such as a ballot or a signature, against the home's ownership history.
@@ -304,7 +319,7 @@ func checkAct(h *title.History, a *model.Act, byName *title.Finding) *Doubt {
 	d := &Doubt{raisedBy: found.ID, group: found.ID, Doubt: model.Doubt{Cause: model.DoubtNotEntitled,
 		Status: model.DoubtOpen, Why: flawWords[found.Flaw], RaisedAt: found.At}}
 	switch {
-	case found.Flaw == title.Impostor, found.Flaw == title.LostNumber:
+	case found.Flaw == title.Impostor, found.Flaw == title.LostNumber, found.Flaw == title.WrongNumber:
 		d.Cause = model.DoubtImpostor
 	case a.Kind == model.ActCandidacy && found.Flaw == title.Dead:
 		d.Why = "候选人已经去世"
@@ -321,6 +336,8 @@ func newTitleAct(a *model.Act) title.Act {
 	act := title.Act{Account: a.ResidentID, Grant: a.GrantID, On: a.Day, At: a.At, NeedsOwner: a.NeedsOwner,
 		PublishedAt: a.PublishedAt, RollOwners: strings.FieldsFunc(a.RollOwners, func(r rune) bool { return r == ',' })}
 	act.IsOfRepresentative = a.IsOfRepresentative
+	act.IsInPoll = a.IsInPoll
+	act.IsUnsealed = a.IsUnsealed
 	if a.GrantID != "" {
 		act.Agent = a.ResidentID
 		act.Account = a.PrincipalID

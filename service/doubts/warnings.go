@@ -9,44 +9,9 @@ import (
 
 	"gongdi/internal/slicex"
 	"gongdi/model"
-	"gongdi/model/rule/way"
 	"gongdi/service/voting"
 	"gongdi/service/voting/count"
 )
-
-// ListMatters returns a vote's disputed ballots and candidacies (存疑事项) that have no ruling yet, grouped by kind. The
-// seal (封存) of an owners' vote waits for them; that of a poll only warns of them.
-func (s *Service) ListMatters(db *gorm.DB, m *model.Motion) ([]way.Matter, error) {
-	open, err := s.Find(db, Filter{MotionID: m.VoteID(), Status: model.DoubtOpen})
-	if err != nil {
-		return nil, err
-	}
-	denied := way.Matter{Code: way.DenialOpen, Message: "%d 户业主否认代录的票，尚未核实"}
-	unwilling := way.Matter{Code: way.DenialOpen, Message: "%d 户业主否认同意过当候选人，尚未核实"}
-	ballots := way.Matter{Code: way.DoubtOpen, Message: "%d 户的票可能不是有权的人所投，尚未核实"}
-	candidates := way.Matter{Code: way.CandidateInDoubt, Message: "%d 名候选人已经去世或不再是产权人，尚未核实"}
-	for _, d := range open {
-		switch {
-		case d.Cause == model.DoubtDenied && d.Latest().Kind == model.ActCandidacy:
-			unwilling.Homes = append(unwilling.Homes, d.Label())
-		case d.Cause == model.DoubtDenied:
-			denied.Homes = append(denied.Homes, d.Label())
-		case d.Latest().Kind == model.ActCandidacy:
-			candidates.Homes = append(candidates.Homes, d.Label())
-		default:
-			ballots.Homes = append(ballots.Homes, d.Label())
-		}
-	}
-	var matters []way.Matter
-	for _, matter := range []way.Matter{denied, unwilling, ballots, candidates} {
-		matter.Count = len(matter.Homes)
-		if matter.Count > 0 {
-			matter.Message = fmt.Sprintf(matter.Message, matter.Count)
-			matters = append(matters, matter)
-		}
-	}
-	return matters, nil
-}
 
 // CheckEntry returns a warning for each paper ballot or signed document entered by staff that is disputed (存疑事项)
 // because its signer may not have been entitled to sign, for example because all the home's owners had died by its

@@ -119,7 +119,8 @@ func (s *Services) saleEvent() endings.Event {
 		Prepare: s.Registry.PrepareSale, PrepareRevert: registry.WithDeparture(s.Registry.PrepareSaleRevert),
 		Consequences: []endings.Consequence{
 			s.Funds.KeepUnlistedPayers(),
-			funds.RememberSellers, s.Registry.ReplaceOwners(), s.Registry.EndBindings(), lifts.HideIntents,
+			funds.RememberSellers, s.Registry.NameSellers(), s.Registry.ReplaceOwners(),
+			s.Registry.EndBindings(), lifts.HideIntents,
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
 			voting.DescribeSale, s.Registry.FollowSaleRevert(), lifts.DescribeUnchangedSignatures,

@@ -14,7 +14,7 @@ import (
 var ErrNewerFormat = fault.New(fault.Unreadable, "format_newer", "这份文件的格式比本程序新，请使用新版本的程序核对")
 
 // knownFeatures lists the names in a result's "requires" that this program can verify.
-var knownFeatures = []string{optionsFeature, ownerFirstFeature, severalSheetsFeature}
+var knownFeatures = []string{optionsFeature, ownerFirstFeature, severalSheetsFeature, rerankedFeature}
 
 // isNewer reports whether format is a later version of own, the format that this program writes.
 func isNewer(format, own string) bool {

@@ -154,6 +154,7 @@ func composeAs(format string, m Motion, rule vote.Rule, roll []RollLine, correct
 	}
 	s.addQuestions(rule, roll, corrections, lines)
 	s.requireOwnerFirst(lines)
+	s.requireReranked(lines)
 	s.requireSeveralSheets(lines)
 	s.Corrected = correctedOf(m, rule, roll, corrections, lines)
 	if format != firstFormat && !m.BeforeLog {

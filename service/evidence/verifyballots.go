@@ -90,7 +90,7 @@ func isPlausibleDecision(v Version) bool {
 	case vote.Dispute:
 		return v.Confirms == 0 && v.Channel == vote.Online && v.Choice == vote.Invalid &&
 			v.InvalidReason == model.InvalidDisputed
-	case vote.Withdraw, vote.Keep:
+	case vote.Withdraw, vote.Keep, vote.Rerank:
 		return earlier
 	case vote.Retract, vote.Strike, vote.Choose:
 		return earlier && v.Channel != vote.Online

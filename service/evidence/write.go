@@ -137,6 +137,9 @@ func explainBundle(s Sealed) string {
 	if slices.Contains(s.Requires, ownerFirstFeature) {
 		text += ownerFirstExplanation
 	}
+	if slices.Contains(s.Requires, rerankedFeature) {
+		text += rerankedExplanation
+	}
 	if slices.Contains(s.Requires, severalSheetsFeature) {
 		text += severalSheetsExplanation
 	}

@@ -26,10 +26,7 @@ var (
 	ErrSignInClosed = fault.New(fault.Conflict, "sign_in_closed", "签到从会议开始前一小时到会议结束")
 )
 
-const (
-	attendeeName vault.Field = "attendee.name"
-	bindingName  vault.Field = "binding.name"
-)
+const attendeeName vault.Field = "attendee.name"
 
 // SignIn records a resident's attendance at a meeting, by the sign-in code displayed in the room. Signing in again
 // changes nothing.
@@ -66,7 +63,7 @@ func (s *Service) SignIn(ctx context.Context, caller model.Caller, code string) 
 
 func (s *Service) recordAttendance(tx *gorm.DB, m *model.Meeting, residentID string, from registry.BoundHome,
 	now time.Time) error {
-	name, err := s.Vault.Decrypt(bindingName, from.Name)
+	name, err := registry.ReadBoundName(tx, s.Vault, from.Name, from.OwnerID)
 	if err != nil {
 		return fmt.Errorf("read who came to meeting %s: %w", m.ID, err)
 	}

@@ -93,7 +93,7 @@ func (s *Service) readRecords(ctx context.Context, estateIDs []string) (*records
 	if err != nil {
 		return nil, nil, err
 	}
-	return r, views, r.readDependents(s.DB.Read(ctx), estateIDs)
+	return r, views, s.addDependents(s.DB.Read(ctx), r, estateIDs)
 }
 
 // compareToFollow compares two projects of an estate, to choose the one whose progress is shown for the estate. A
@@ -118,7 +118,7 @@ func (s *Service) readProgress(tx *gorm.DB, v *View) (project.Progress, error) {
 	if err := s.addOfficeRecords(tx, records, estateIDs, []View{*v}); err != nil {
 		return project.Progress{}, err
 	}
-	if err := records.readDependents(tx, estateIDs); err != nil {
+	if err := s.addDependents(tx, records, estateIDs); err != nil {
 		return project.Progress{}, err
 	}
 	progress, _, err := records.newProgress(v.EstateID, v)

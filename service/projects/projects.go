@@ -25,6 +25,7 @@ type Service struct {
 	Vault   *vault.Vault
 	Audit   *audit.Log
 	Surveys *surveys.Service
+	Voting  *voting.Service
 	Key     *evidence.Key // the key that verifies signed vote results
 	store.Clock
 	Corrections *corrections.Service

@@ -44,9 +44,9 @@ type records struct {
 	turnouts         map[string]way.Turnout // by the ID of a running poll
 }
 
-// readDependents loads the rest of the estates' records: buildings, the buildings' notices, the turnout of running
+// addDependents loads the rest of the estates' records: buildings, the buildings' notices, the turnout of running
 // polls, and the notices of vote results. Call it after addConsents and addOfficeRecords, whose results it needs.
-func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
+func (s *Service) addDependents(tx *gorm.DB, r *records, estateIDs []string) (err error) {
 	if err := r.addBuildings(tx, estateIDs, r.hasBuildingScheme); err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (r *records) readDependents(tx *gorm.DB, estateIDs []string) (err error) {
 			}
 		}
 	}
-	if r.turnouts, err = voting.ReadPollTurnouts(tx, r.now, running...); err != nil {
+	if r.turnouts, err = s.Voting.ReadPollTurnouts(tx, running...); err != nil {
 		return err
 	}
 	r.results, err = notices.ListResultNotices(tx, slices.Compact(voteIDs))

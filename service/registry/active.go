@@ -106,7 +106,7 @@ func OwnersOf(db *gorm.DB, propertyIDs []string, now time.Time) ([]BoundOwner, e
 }
 
 // AwaitsOffice is the SQL condition that a binding request, aliased x, is waiting for staff to verify it.
-const AwaitsOffice = "x.status = 'pending' AND x.to_answer = 0"
+const AwaitsOffice = "x.status = 'pending' AND x.to_answer = 0 AND x.reopened_for <> 'sale'"
 
 // CountPending returns the number of binding requests in an estate that are waiting for staff to verify them.
 func CountPending(db *gorm.DB, estateID string) (n int64, err error) {

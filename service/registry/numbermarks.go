@@ -43,26 +43,6 @@ func readMarks(db *gorm.DB, owners []OwnerContact) error {
 	return err
 }
 
-const rowsOfPerson = `SELECT o.id FROM owners one JOIN properties home ON home.id = one.property_id
-JOIN owners o ON o.name_index = one.name_index AND o.phone_index = one.phone_index
-JOIN properties p ON p.id = o.property_id AND p.estate_id = home.estate_id WHERE one.id = ? ORDER BY o.id`
-
-// SetWrongNumber flags one of an owner's phone numbers as wrong, or clears the flag. It does so in all homes of the
-// estate that list an owner with the same name and the same main number. The caller writes the audit log.
-func SetWrongNumber(tx *gorm.DB, v *vault.Vault, ownerID, phone string, wrong bool, now time.Time) error {
-	var ids []string
-	if err := tx.Raw(rowsOfPerson, ownerID).Scan(&ids).Error; err != nil {
-		return fmt.Errorf("find the homes of owner %s: %w", ownerID, err)
-	}
-	for _, id := range ids {
-		mark := model.WrongNumber{OwnerID: id, PhoneIndex: v.Index(OwnerPhoneField, phone), At: now}
-		if err := setMark(tx, &mark, wrong); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
 // SetNoSMS records or removes a phone number's opt-out from SMS. The caller writes the audit log.
 func SetNoSMS(tx *gorm.DB, v *vault.Vault, phone string, refused bool, now time.Time) error {
 	return setMark(tx, &model.SmsRefusal{PhoneIndex: v.Index(OwnerPhoneField, phone), At: now}, refused)
@@ -137,7 +117,7 @@ func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyI
 func (s *Service) applyMarks(tx *gorm.DB, m NumberMarks, n Number) (verbs []string, err error) {
 	if m.Wrong != nil && *m.Wrong != n.Wrong {
 		verbs = append(verbs, WrongNumberVerbs[*m.Wrong])
-		err = SetWrongNumber(tx, s.Vault, m.OwnerID, n.Phone, *m.Wrong, s.Now())
+		err = SetWrongNumber(s.DB, tx, s.Vault, m.OwnerID, n.Phone, *m.Wrong, s.Now())
 	}
 	if err == nil && m.NoSMS != nil && *m.NoSMS != n.NoSMS {
 		verbs = append(verbs, NoSMSVerbs[*m.NoSMS])

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -39,22 +40,27 @@ func (s *Service) QuestionOwner(tx *gorm.DB, q model.QuestionedOwner) error {
 	if err != nil {
 		return err
 	}
+	if q.Reopened, err = sendBack(tx, bound, textQuestioned, s.Now()); err != nil {
+		return err
+	}
+	return store.Create(tx, "question owner "+q.OwnerID, &q)
+}
+
+// sendBack sends verified bindings back for verification, and notifies their accounts; format takes the label of the
+// home. It returns the JSON from which restoreReopened restores them.
+func sendBack(tx *gorm.DB, bound []labelledBinding, format string, now time.Time) (string, error) {
 	var d Departure
 	for _, b := range bound {
 		d.AddBinding(&b.Binding, false)
 	}
 	reopened, err := json.Marshal(d)
 	if err != nil {
-		return fmt.Errorf("write down the bindings of owner %s: %w", q.OwnerID, err)
+		return "", fmt.Errorf("write down %d bindings: %w", len(bound), err)
 	}
-	q.Reopened = string(reopened)
-	if err := tx.Create(&q).Error; err != nil {
-		return fmt.Errorf("question owner %s: %w", q.OwnerID, err)
+	if err := store.Exec(tx, "reopen bindings", reopenTies, d.listBindings(false)); err != nil {
+		return "", err
 	}
-	if err := tx.Exec(reopenTies, d.listBindings(false)).Error; err != nil {
-		return fmt.Errorf("reopen the bindings of owner %s: %w", q.OwnerID, err)
-	}
-	return notifyAccounts(tx, bound, messageReopened, textQuestioned, s.Now())
+	return string(reopened), notifyAccounts(tx, bound, messageReopened, format, now)
 }
 
 // ConfirmOwners records that questioned owners are owners after all, and restores their bindings.

@@ -76,7 +76,8 @@ func (t OwnershipHistories) addSales(r *endings.Run, d *Departure) error {
 		}
 		h.Sales = append(h.Sales, title.Sale{Entry: title.Entry{ID: r.ID, At: *r.EffectiveAt}, On: r.HappenedOn,
 			Sellers: sale.Sellers, Buyers: sale.Buyers, IsWhole: sale.Whole, RevertedOn: r.RevertedOn(),
-			IsInheritance: len(sale.listTestators(r.Cause, dead)) > 0, BuyersAreHeirs: r.Cause == CauseInheritance})
+			IsInheritance: len(sale.listTestators(r.Cause, dead)) > 0, BuyersAreHeirs: r.Cause == CauseInheritance,
+			IsUndated: isUndated(r)})
 		for _, b := range d.Bindings {
 			if r.Status == model.EndingEffective && (b.OwnerID == "" || slices.Contains(sale.Sellers, b.OwnerID)) {
 				h.Bindings = append(h.Bindings, title.Binding{ID: b.ID, Account: b.ResidentID, OwnerID: b.OwnerID, SoldBy: r.ID,

@@ -68,10 +68,11 @@ const (
 	endByOffice = `UPDATE bindings SET status = 'ended', ending_id = ?, lost_number = ?, decided_by = ?, decided_at = ?
 WHERE id = ?`
 	reopenTies = `UPDATE bindings SET status = 'pending', owner_id = '', proof = '', representation_id = '',
-until_at = NULL, decided_by = '', decided_at = NULL, was_reopened = 1 WHERE id IN ?`
+until_at = NULL, decided_by = '', decided_at = NULL, was_reopened = 1, reopened_for = '' WHERE id IN ?`
+	markReopening      = "UPDATE bindings SET reopened_for = ? WHERE id IN ?"
 	endRepresentations = "UPDATE representations SET status = 'ended', ended_at = ?, reason = ? WHERE id IN ?"
 	bindAgain          = `UPDATE bindings SET status = ?, owner_id = ?, proof = ?, representation_id = ?, until_at = ?,
-decided_by = ?, decided_at = ?, ending_id = '', lost_number = 0 WHERE id = ?`
+decided_by = ?, decided_at = ?, ending_id = '', lost_number = 0, reopened_for = '' WHERE id = ?`
 	representAgain = `UPDATE representations SET status = 'active', ended_at = NULL, reason = ''
 WHERE id IN ? AND status = 'ended'`
 	endRequests = `UPDATE bindings SET status = 'ended', decided_at = ?
@@ -94,7 +95,7 @@ func (s *Service) EndBindings() endings.Consequence {
 		Tables: "bindings representations waiting_answers",
 		Apply:  WithDeparture(s.endBindings),
 		Revert: WithDeparture(func(r *endings.Run, d *Departure) error {
-			n, err := s.restoreBindings(r.Tx, d, r.ID)
+			n, err := restoreBindings(r.Tx, d, r.ID, s.Now())
 			if n > 0 {
 				r.Describe("恢复 %d 个绑定，并通知本人", n)
 			}
@@ -109,6 +110,9 @@ func (s *Service) EndBindings() endings.Consequence {
 func (s *Service) endBindings(r *endings.Run, d *Departure) error {
 	reopened, err := s.reopenBindings(r.Tx, d, r.Kind)
 	if err != nil {
+		return err
+	}
+	if reopened, err = markSellers(r, d, reopened); err != nil {
 		return err
 	}
 	if len(reopened) > 0 {
@@ -213,26 +217,30 @@ func (s *Service) reopenBindings(tx *gorm.DB, d *Departure, kind string) ([]labe
 // it restores those that the import reset or ended. The argument reopened is the JSON in which the import listed them.
 // Only old imports have such JSON; newer imports use a change record (变更登记) instead.
 func (s *Service) RestoreReopened(tx *gorm.DB, reopened string) error {
+	return restoreReopened(tx, reopened, s.Now())
+}
+
+func restoreReopened(tx *gorm.DB, reopened string, now time.Time) error {
 	if reopened == "" {
 		return nil
 	}
 	var d Departure
 	if err := json.Unmarshal([]byte(reopened), &d); err != nil {
-		return fmt.Errorf("read what an import reopened: %w", err)
+		return fmt.Errorf("read the reopened bindings: %w", err)
 	}
-	_, err := s.restoreBindings(tx, &d, "")
+	_, err := restoreBindings(tx, &d, "", now)
 	return err
 }
 
 // restoreBindings undoes what a death, sale or unbinding did to residents' accounts, when that change is reverted. The
 // argument d records what the change affected: links to homes (绑定), and rights to act for an owner (代表资格). It restores
 // the rights, and the links that restoreBinding accepts. It returns the number of links that it restored.
-func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n int, _ error) {
+func restoreBindings(tx *gorm.DB, d *Departure, endingID string, now time.Time) (n int, _ error) {
 	if err := tx.Exec(representAgain, d.Representations).Error; err != nil {
 		return 0, fmt.Errorf("restore representations: %w", err)
 	}
 	for _, past := range d.Bindings {
-		restored, err := s.restoreBinding(tx, past, endingID)
+		restored, err := restoreBinding(tx, past, endingID, now)
 		if err != nil {
 			return 0, fmt.Errorf("restore binding %s: %w", past.ID, err)
 		}
@@ -246,7 +254,7 @@ func (s *Service) restoreBindings(tx *gorm.DB, d *Departure, endingID string) (n
 // restoreBinding restores a link between an account and a home (绑定) to its state past, when a recorded death, sale or
 // unlinking is reverted. It reports whether it restored the link. It does not restore the link of a closed account, or
 // one about which staff have made a newer decision.
-func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string) (bool, error) {
+func restoreBinding(tx *gorm.DB, past PastBinding, endingID string, now time.Time) (bool, error) {
 	all, err := readBindings(tx, "b.resident_id = ?", past.ResidentID)
 	at := slices.IndexFunc(all, func(b labelledBinding) bool { return b.ID == past.ID })
 	if err != nil || at < 0 || !past.Ends && all[at].Status != model.BindingPending {
@@ -281,10 +289,10 @@ func (s *Service) restoreBinding(tx *gorm.DB, past PastBinding, endingID string)
 	if status == model.BindingPending {
 		told = b.newMessage(messageReopened, "社区改回来了，您的房子还在等社区核实\n%s。")
 	}
-	if err := tx.Exec(endRequests, s.Now(), b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
+	if err := tx.Exec(endRequests, now, b.ResidentID, b.PropertyID, b.ID).Error; err != nil {
 		return false, err
 	}
-	return true, messages.Send(tx, []string{b.ResidentID}, told, s.Now())
+	return true, messages.Send(tx, []string{b.ResidentID}, told, now)
 }
 
 // EndFormerOwnerVoting ends the voting right that a seller keeps after a sale. A seller normally remains the home's

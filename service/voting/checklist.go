@@ -65,7 +65,7 @@ func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.
 		return way.VoteWork{}, fmt.Errorf("count the papers of motion %s: %w", m.ID, err)
 	}
 	work := way.VoteWork{Vote: NewWayVote(m, "", nil, s.Now()), HasOpened: !s.Now().Before(m.OpensAt),
-		Heads: int(m.RollHeads), Entered: entered}
+		Heads: int(m.RollHeads), Entered: entered, EstateID: m.EstateID}
 	if !work.IsRunning() {
 		return work, nil
 	}
@@ -74,7 +74,7 @@ func (s *Service) ReadChecklistFacts(ctx context.Context, m *model.Motion) (way.
 		return work, err
 	}
 	if work.IsPoll {
-		turnouts, err := ReadPollTurnouts(db, s.Now(), m)
+		turnouts, err := s.ReadPollTurnouts(db, m)
 		work.Turnout = turnouts[m.ID]
 		return work, err
 	}

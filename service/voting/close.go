@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/rule/way"
 	"gongdi/service/voting/motion"
 )
 
@@ -19,7 +18,7 @@ import (
 var ErrEarlyCloseByStreet = fault.New(fault.Forbidden, "early_close_by_street", "提前截止须由街道办理")
 
 // Seal manually makes a vote's result final (封存). This is allowed during counting. It returns ErrResultNotReady while a
-// matter is open, or ErrDenialOpen if one of them is an owner's denial of a ballot (否认). Before voting closes (截止), or
+// matter is open, or ErrDenialOpen if a denied ballot (否认) holds an owners' vote. Before voting closes (截止), or
 // while the vote is on hold, only the street office may seal, and must give a reason, which is printed in the result.
 // If a record fails the integrity check, Seal puts the motion on hold and returns ErrEvidenceBroken.
 func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason string) (*model.Motion, error) {
@@ -41,7 +40,7 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 		if err != nil {
 			return err
 		}
-		if err := refuseSeal(matters); err != nil {
+		if err := refuseSeal(m, matters); err != nil {
 			return err
 		}
 		if err := s.endHold(tx, m); err != nil {
@@ -154,7 +153,7 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 		if err != nil {
 			return err
 		}
-		if matters.Count(way.DenialOpen) > 0 {
+		if isHeldByDenial(m, matters) {
 			return s.holdForDenials(tx, m)
 		}
 		if matters.AreOpen() {

@@ -21,23 +21,40 @@ var ErrResultNotReady = fault.New(fault.Conflict, "result_not_ready", "还有没
 // ListOpenMatters returns what the seal (封存) of a published vote waits for. The clock, the manual seal, the vote's page
 // and today's tasks all use it.
 func (s *Service) ListOpenMatters(db *gorm.DB, m *model.Motion) (way.Matters, error) {
-	all, err := readUnfinishedWork(db, s.Now(), m)
-	matters := all[m.ID]
-	if err != nil || !m.IsOwnersVote() {
-		return matters, err
+	all, err := s.readOpenMatters(db, m)
+	return all[m.ID], err
+}
+
+// readOpenMatters returns the open matters of several votes, by ID.
+func (s *Service) readOpenMatters(db *gorm.DB, votes ...*model.Motion) (map[string]way.Matters, error) {
+	all, err := readUnfinishedWork(db, s.Now(), votes...)
+	if err != nil {
+		return nil, err
 	}
-	doubts, err := s.ListDoubtMatters(db, m)
-	matters.Open = append(matters.Open, doubts...)
-	return matters, err
+	for _, m := range votes {
+		doubts, err := s.ListDoubtMatters(db, m)
+		if err != nil {
+			return nil, err
+		}
+		matters := all[m.ID]
+		matters.Open = append(matters.Open, doubts...)
+		all[m.ID] = matters
+	}
+	return all, nil
+}
+
+// isHeldByDenial reports whether a denied paper puts the vote on hold. In a poll it is an open matter like any other.
+func isHeldByDenial(m *model.Motion, matters way.Matters) bool {
+	return m.IsOwnersVote() && matters.Count(way.DenialOpen) > 0
 }
 
 // refuseSeal returns the error that names the open matters, or nil if there are none.
-func refuseSeal(matters way.Matters) error {
+func refuseSeal(m *model.Motion, matters way.Matters) error {
 	if !matters.AreOpen() {
 		return nil
 	}
 	refusal := ErrResultNotReady
-	if matters.Count(way.DenialOpen) > 0 {
+	if isHeldByDenial(m, matters) {
 		refusal = motion.ErrDenialOpen
 	}
 	for _, matter := range matters.Open {
@@ -92,7 +109,7 @@ type unfinishedWork struct {
 	corrections []model.RollCorrection
 }
 
-// readUnfinishedWork returns each vote's open matters other than its doubts, by ID. For a poll these are all of them.
+// readUnfinishedWork returns each vote's open matters other than its doubts, by ID.
 func readUnfinishedWork(db *gorm.DB, now time.Time, votes ...*model.Motion) (map[string]way.Matters, error) {
 	if len(votes) == 0 {
 		return nil, nil
@@ -139,11 +156,14 @@ func (w unfinishedWork) listMatters(m *model.Motion, now time.Time) way.Matters 
 	if m.WriteOffs.SumSheets() > writtenOff {
 		unenteredWords += "，核销等同事确认"
 	}
+	if len(w.papers.StrikeProposers) > 0 {
+		unenteredWords += "，作废登记等同事确认"
+	}
 	for _, kind := range []struct {
 		matter way.Matter
 		words  string
 	}{
-		{way.Matter{Code: way.PapersUnentered, Count: unentered}, unenteredWords},
+		{way.Matter{Code: way.PapersUnentered, Count: unentered, StaffIDs: w.papers.StrikeProposers}, unenteredWords},
 		{w.gatherPapers(way.ReceiptMissing), "%d 张纸质票在截止后录入，还没有对应的收票登记"},
 		{w.gatherPapers(way.PaperUnconfirmed), "%d 张纸质票等同事核对"},
 		{w.gatherPapers(way.PaperNoLongerLate), "%d 张纸质票曾按逾期录入，延长后不再逾期，须重新录入"},

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -28,7 +27,8 @@ EXISTS (SELECT 1 FROM roll_voters v WHERE v.motion_id = m.id AND v.version > 0) 
 FROM motions m WHERE m.id IN ?`
 
 // ReadPollTurnouts returns the turnout of each published, unsealed willingness poll among motions, keyed by id.
-func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map[string]way.Turnout, error) {
+func (s *Service) ReadPollTurnouts(db *gorm.DB, motions ...*model.Motion) (map[string]way.Turnout, error) {
+	now := s.Now()
 	polls := slices.DeleteFunc(slices.Clone(motions), func(m *model.Motion) bool {
 		return m.IsOwnersVote() || m.Stage != model.StagePublished
 	})
@@ -46,7 +46,7 @@ func ReadPollTurnouts(db *gorm.DB, now time.Time, motions ...*model.Motion) (map
 		return nil, fmt.Errorf("count the turnout of running polls: %w", err)
 	}
 	closed := slices.DeleteFunc(slices.Clone(polls), func(m *model.Motion) bool { return now.Before(m.ClosesAt) })
-	matters, err := readUnfinishedWork(db, now, closed...)
+	matters, err := s.readOpenMatters(db, closed...)
 	if err != nil {
 		return nil, err
 	}
@@ -73,7 +73,7 @@ func (s *Service) FindReopenable(ctx context.Context, caller model.Caller, motio
 			closed = append(closed, &motions[i])
 		}
 	}
-	turnouts, err := ReadPollTurnouts(s.DB.Read(ctx), s.Now(), closed...)
+	turnouts, err := s.ReadPollTurnouts(s.DB.Read(ctx), closed...)
 	var ids []string
 	for id, turnout := range turnouts {
 		if turnout.Lacking > 0 {
@@ -90,7 +90,7 @@ func (s *Service) checkReopening(tx *gorm.DB, m *model.Motion) error {
 	if !s.isClosedPoll(m) {
 		return motion.NotOpenError(m)
 	}
-	turnouts, err := ReadPollTurnouts(tx, s.Now(), m)
+	turnouts, err := s.ReadPollTurnouts(tx, m)
 	if err == nil && turnouts[m.ID].Lacking == 0 {
 		return ErrQuorumReached
 	}

@@ -24,7 +24,7 @@ type SealWarning struct {
 // binding, is warned of gaps in its receipt log, scans, spot checks and delivery.
 func (s *Service) ListSealWarnings(ctx context.Context, m *model.Motion) (warnings []SealWarning, _ error) {
 	checks := []func(context.Context, *model.Motion) ([]SealWarning, error){
-		s.checkPollDoubts, s.checkBallots, s.checkProxies, s.checkReceiptLog, s.checkStaffPapers,
+		s.checkBallots, s.checkProxies, s.checkReceiptLog, s.checkStaffPapers,
 		s.checkLateNumbers, s.WarnOfUndelivered,
 	}
 	for _, check := range checks {
@@ -64,18 +64,6 @@ func warnOfHomes(code, words string, homes []string) []SealWarning {
 		return nil
 	}
 	return []SealWarning{{Code: code, Message: fmt.Sprintf(words, len(homes)), Homes: homes}}
-}
-
-// checkPollDoubts warns of a poll's undecided doubts. In an owners' vote they are open matters instead.
-func (s *Service) checkPollDoubts(ctx context.Context, m *model.Motion) (warnings []SealWarning, _ error) {
-	if m.IsOwnersVote() {
-		return nil, nil
-	}
-	doubts, err := s.ListDoubtMatters(s.DB.Read(ctx), m)
-	for _, d := range doubts {
-		warnings = append(warnings, SealWarning{Code: string(d.Code), Message: d.Message + "；封存后照常计入", Homes: d.Homes})
-	}
-	return warnings, err
 }
 
 // checkBallots warns of ballots that will not count as their paper says.

@@ -59,8 +59,8 @@ const NeedsVerifying = "x.relation <> 'tenant' AND (EXISTS (SELECT 1 FROM " + vo
 // It returns one row for each vote, lift plan or collection of money (筹资). If nothing is in progress, it returns a
 // single row whose kind column has no value.
 var outlookOfRequest = "SELECT k.*, r.phone, " + registry.LacksDocuments("@estate") + " AS no_documents, " +
-	binding.StaysWithClerk + " AS stays_with_clerk, x.name, " + registry.HasFormerOwner("x.property_id") + ` AS was_sold
-FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
+	binding.StaysWithClerk + " AS stays_with_clerk, x.name, " + registry.HasFormerOwner("x.property_id") + ` AS was_sold,
+x.reopened_for FROM bindings x JOIN residents r ON r.id = x.resident_id LEFT JOIN (
 SELECT 1 AS place, 'vote' AS kind, m.id, m.title, m.opens_at AS begins_at, m.closes_at, '' AS due_on
 FROM ` + votesOfHome + `@home
 UNION ALL SELECT 2, 'lift', l.id, v.title, l.created_at, NULL, '' FROM ` + liftsOfHome + `@home
@@ -76,6 +76,7 @@ func (s *Service) readOutlook(db *gorm.DB, residentID string, b binding.View) (o
 		Phone                                string `gorm:"serializer:encrypted" vault:"resident.phone"`
 		Name                                 string `gorm:"serializer:encrypted" vault:"binding.name"`
 		NoDocuments, StaysWithClerk, WasSold bool
+		ReopenedFor                          model.Reopening
 	}
 	values := map[string]any{"id": b.ID, "home": b.PropertyID, "estate": b.EstateID, "now": s.Now()}
 	if err := db.Raw(outlookOfRequest, values).Scan(&rows).Error; err != nil {
@@ -90,12 +91,19 @@ func (s *Service) readOutlook(db *gorm.DB, residentID string, b binding.View) (o
 			o.Concerns = append(o.Concerns, row.OpenMatter)
 		}
 	}
-	if len(rows) == 0 || !rows[0].WasSold || b.Relation != model.RelationOwner {
+	if len(rows) == 0 || b.Relation != model.RelationOwner {
+		return o, nil
+	}
+	hasSold := rows[0].ReopenedFor == model.ReopenedForSale
+	if !hasSold && !rows[0].WasSold {
 		return o, nil
 	}
 	seller, err := s.Voting.Authority.FindSellerVotes(db, residentID, b.PropertyID, rows[0].Name)
-	if err != nil || !seller.IsSeller {
+	if err != nil {
 		return o, err
+	}
+	if !hasSold && !seller.IsSeller {
+		return o, nil
 	}
 	o = VerificationNeeds{Sold: true, ConfirmedPhone: o.ConfirmedPhone, NoDocuments: o.NoDocuments}
 	for _, m := range seller.OnPaper {

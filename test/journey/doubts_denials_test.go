@@ -153,7 +153,7 @@ func TestADenialOfALiftSignatureEndsWhatTheHomeOwes(t *testing.T) {
 	})
 }
 
-func TestADenialOfAnAssemblysPaperIsWholeAndOneOfAWishOnlyWarns(t *testing.T) {
+func TestADenialOfAnAssemblysPaperIsWholeAndAPollWaitsForOne(t *testing.T) {
 	t.Parallel()
 	eachHouseholds(t, func(t *testing.T, w *households) {
 		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
@@ -179,7 +179,10 @@ func TestADenialOfAnAssemblysPaperIsWholeAndOneOfAWishOnlyWarns(t *testing.T) {
 		wish := w.put("变迁里", fields{"paper_check": "double"})
 		w.enterYes(wish, 0, nil)
 		w.Post(owner, ownEntries+"/"+w.Get(owner, ownEntries).Text("items", 0, "id")+"/denial", nil).Want(201)
-		w.Get(w.clerk, decisionPath+wish+"/seal-preflight").Has("denial_open", "照常计入")
+		w.Post(w.clerk, decisionPath+wish+"/close", fields{"reason": "都答了"}).Code(409, "result_not_ready")
+		denial := w.Get(w.clerk, doubtsPath+"?motion_id="+wish).Text("items", 0, "id")
+		w.clerk = w.Staff(model.RoleStreet, apitest.Street) // She has neither typed nor checked the paper.
+		w.decideDoubt(w.clerk, denial, "stands", w.paperPicture(t)).Want(200)
 		w.closeAndVerify(wish, "业主否认1张，其中查实作废0张")
 	})
 }

@@ -30,7 +30,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	TestACollectionIsDraftedFrozenAndCorrected,
 	TestACommitteeIsFoundedAndFiled,
 	TestACorrectedAreaIsATaskOnACollectionByArea,
-	TestADenialOfAnAssemblysPaperIsWholeAndOneOfAWishOnlyWarns,
+	TestADenialOfAnAssemblysPaperIsWholeAndAPollWaitsForOne,
 	TestADepartmentWithoutAnAccountWorksOnPaper,
 	TestAGuardianVotesInAChildsPlace,
 	TestAHomeIsAddedByHandAndRemovedWhileUnused,

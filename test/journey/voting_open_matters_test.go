@@ -215,6 +215,7 @@ func TestStrikingALineWithdrawsTheWriteOffs(t *testing.T) {
 		line := v.logBox(v.clerk, 5, nil).Want(201).Text("id")
 		v.Post(v.colleague, v.writeOff(2)+"/confirm", nil).Want(200)
 		v.Post(v.clerk, v.staff+"/receipts/"+line+"/strike", fields{"reason": "数错了"}).Want(200)
+		v.Post(v.colleague, v.staff+"/receipts/"+line+"/strike", fields{}).Want(200)
 		v.logBox(v.clerk, 3, nil).Want(201)
 		v.wantMatters(v.id, "papers_unentered 3")
 	})
@@ -298,22 +299,6 @@ func TestTheSealWaitsForASalesRollCorrection(t *testing.T) {
 			})
 		})
 	}
-}
-
-func TestAnOwnersVoteWaitsForEveryDoubtAndAPollOnlyWarns(t *testing.T) {
-	t.Parallel()
-	eachHouseholds(t, func(t *testing.T, w *households) {
-		motion, poll := w.openVote(), w.put("变迁里", object{"paper_check": "double"})
-		w.enterYes(motion, 0, nil)
-		w.enterYes(poll, 0, nil)
-		w.act(w.second, w.reportDeath(0, 30).Want(200).Text("id"), "confirm").Want(200)
-		w.wantMatters(motion, "doubt_open 1")
-		w.wantMatters(poll)
-		w.Get(w.clerk, staffMotion(poll)+"/seal-preflight").Has("doubt_open", "照常计入")
-		w.strikeTogether(w.second, w.wantDoubts("ballot not_entitled", "ballot not_entitled")...)
-		w.closeAndVerify(motion)
-		w.wantTurnout(motion, 0)
-	})
 }
 
 func TestLoggedPapersAreTypedAndCheckedWhileADenialHoldsTheVote(t *testing.T) {

@@ -35,6 +35,8 @@ type caseBody struct {
 	Unlisted    bool                 `json:"unlisted" doc:"true if the resident was verified as an owner but is not yet on the owners' list"`
 	NeedsSecond bool                 `json:"needs_second" doc:"true if one clerk has approved the request with a change to the owners' list, and a second person must confirm"`
 	ToAnswer    bool                 `json:"to_answer,omitempty" doc:"true if the resident applied in order to answer a poll or survey, and has not asked to be verified"`
+
+	ReopenedFor model.Reopening `json:"reopened_for,omitempty" enum:"@binding_reopening" doc:"why a binding that was verified went back: its owner has transferred the home, or the number that verified it is marked as wrong"`
 }
 
 func (h *handlers) registerBindings(a *api.API) {
@@ -108,5 +110,6 @@ func newBindingBody(b binding.View) TieBody {
 func caseOf(c binding.Review) caseBody {
 	return caseBody{TieBody: newBindingBody(c.View), Name: roster.MaskName(roster.Person, c.Name),
 		PhoneMasked: c.PhoneMasked, Owners: c.Owners,
-		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer}
+		EndedBefore: c.EndedBefore, Unlisted: c.Unlisted, NeedsSecond: c.AwaitsSecond, ToAnswer: c.ToAnswer,
+		ReopenedFor: c.ReopenedFor}
 }

@@ -28,7 +28,7 @@ type openMatterBody struct {
 	Count   int             `json:"count" doc:"the number of papers, answers, corrections or doubts; 1 for papers_untyped"`
 	Message string          `json:"message" example:"2 张纸质票等同事核对"`
 	Homes   []string        `json:"homes" doc:"the labels of the homes concerned, where they are known"`
-	Staff   []api.StaffName `json:"staff" doc:"the members of staff who typed the papers or proposed the corrections"`
+	Staff   []api.StaffName `json:"staff" doc:"the members of staff who typed the papers or proposed the changes"`
 	Own     bool            `json:"own" doc:"true if the caller typed or proposed all of them, so that only a colleague can check or apply them"`
 }
 
@@ -70,7 +70,7 @@ func (h *handlers) addSealState(ctx context.Context, m *model.Motion, body *Moti
 
 type sealPreflightBody struct {
 	OpenMatters []openMatterBody     `json:"open_matters" doc:"the open matters; the vote cannot be sealed until there are none"`
-	Warnings    []voting.SealWarning `json:"warnings" doc:"the warnings, which do not block the seal. Codes include paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_without_scan, owners_not_told, numbers_changed, candidates_alike, numbers_entered_later, and in a poll denial_open and doubt_open"`
+	Warnings    []voting.SealWarning `json:"warnings" doc:"the warnings, which do not block the seal. Codes include paper_conflict, ballot_disputed, paper_spoiled, proxy_agent_barred, proxy_agent_many, papers_above_log, receipt_log_empty, unserved, papers_without_scan, owners_not_told, numbers_changed, candidates_alike and numbers_entered_later"`
 
 	Own *ballot.OwnTotals `json:"own_papers,omitempty" doc:"for a yes/no willingness poll after voting closes: the totals of the papers that the caller entered, excluding accepted phone answers"`
 }

@@ -216,3 +216,37 @@ test('an early seal waits until two people have said that none of the printed pa
   await fill(dialog, { 提前出结果原因: '演练' })
   await send('出结果')
 })
+
+test('a death that awaits its colleague, and a line that is to be struck, are finished from the page', async () => {
+  const estate = await makeEstate(street, '去世')
+  const vote = await publishVote(estate, { closes_at: inSeconds(5), paper_check: 'single' })
+  const [voter] = vote.voters
+  await call(community, 'PUT', `${vote.path}/ballots/${voter.voter_id}`, YES)
+  const homePath = '/properties/' + voter.properties[0].id
+  const { home } = await call(street, 'GET', homePath + '/page')
+  const death = { owner_id: home.owners[0].id, on: '2020-01-01', reason: '死亡证明' }
+  await call(community, 'POST', homePath + '/deaths', death)
+  await waitUntil(vote.closes_at)
+  await logBox(vote, 3)
+
+  const clerk = await at('community', vote.path + '?tab=receipts')
+  await clerk.click('作废')
+  await fill(clerk.dialog, { 作废的原因: '是别的表决的票' })
+  await clerk.send('作废')
+  await clerk.page.getByText('作废等同事确认').waitFor()
+  assert.equal(await clerk.page.getByRole('button', { name: '确认作废' }).count(), 0)
+
+  const { page, click } = await at('street', vote.path)
+  await tileOf(page, 'papers_unentered').getByText('作废登记等同事确认').waitFor()
+  await inspect(page, 'matters-death')
+  await page.getByRole('link', { name: '查看要作废的登记' }).click()
+  await page.getByText('是别的表决的票').waitFor()
+  await inspect(page, 'matters-strike')
+  await click('确认作废')
+  await page.getByText('作废：是别的表决的票').waitFor()
+
+  await at('street', vote.path)
+  await tileOf(page, 'ending_waiting').getByRole('link', { name: '去复核' }).click()
+  await page.getByText('死亡证明').first().waitFor()
+  await call(street, 'POST', vote.path + '/cancel', { reason: '测试结束' })
+})

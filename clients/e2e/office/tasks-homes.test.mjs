@@ -60,7 +60,7 @@ test('a sale gives the home to the buyer, and the seller’s phone no longer spe
   await fill(dialog, { 姓名: '测试丁', 电话: '19900000044', 新不动产权证号: '测试证第0044号', 过户依据: '买卖' })
   await fill(dialog, { 过户方式: '买卖', 过户日期: today })
   await click('查看影响')
-  await dialog.getByText('的绑定须重新核实').waitFor()
+  await dialog.getByText('不再代表本户').waitFor()
   await inspect(page, 'home-transfer')
   await send('登记过户')
   await page.getByText(/过户（20\d\d年.*）：买卖/).waitFor()

@@ -3,6 +3,7 @@
 package title
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -17,8 +18,12 @@ type History struct {
 	Deaths    []Death
 	Impostors []Removal
 	TakeBacks []TakeBack
+	Tenants   []Tenant
 	Bindings  []Binding
 	Testators []string // the owners who have an approved heir; "" if the heir named no owner
+
+	// Unverified holds the accounts whose number staff have marked as wrong, and that nobody has verified since.
+	Unverified []Removal
 }
 
 // Entry identifies the record of a sale, a death or the removal of accounts from a home, with the time of recording.
@@ -35,6 +40,7 @@ type Sale struct {
 	IsWhole         bool          // none of the previous owners remains
 	IsInheritance   bool          // the buyers inherit from deceased sellers, and act for them from the death on
 	BuyersAreHeirs  bool          // the recorded cause is inheritance, even if no death was recorded
+	IsUndated       bool          // a correction or an import changed the owners, and On is only the day of that entry
 	RevertedOn      quantity.Date // the day the sale was reverted, as if it had never happened
 }
 
@@ -85,6 +91,8 @@ type Act struct {
 	NeedsOwner   bool
 
 	IsOfRepresentative bool // the account acted under an approved representation, not as an owner
+	IsInPoll           bool // a ballot of a willingness poll, which a tenant may answer too
+	IsUnsealed         bool // a ballot of a vote that is not sealed yet
 
 	// PublishedAt and RollOwners are set only for a ballot. PublishedAt is when the vote was published; the right to
 	// vote belongs to those who owned the home on that day. RollOwners holds the IDs of the home's owners on the vote's
@@ -110,6 +118,8 @@ type Flaw string
 const (
 	Impostor     Flaw = "impostor"
 	LostNumber   Flaw = "lost_number"
+	WrongNumber  Flaw = "wrong_number"
+	NeverOwned   Flaw = "never_owned"
 	Dead         Flaw = "dead"
 	NobodyLeft   Flaw = "nobody_left"
 	Sold         Flaw = "sold"
@@ -146,13 +156,28 @@ func (h *History) Check(a Act) *Finding {
 			return &Finding{Dead, d.Entry}
 		}
 	}
+	var found *Finding
 	switch {
 	case !a.NeedsOwner:
-		return nil
 	case a.Account == "":
-		return h.checkPaper(a)
+		found = h.checkPaper(a)
+	default:
+		found = h.checkAccount(a)
 	}
-	return h.checkAccount(a)
+	return cmp.Or(found, h.checkTenants(a), h.checkNumbers(a))
+}
+
+// checkNumbers returns a finding if a ballot came from an account that only a wrong number had verified.
+//
+// Choice: a number may also have changed hands since it verified the account. So the mark does not reach sealed votes
+// or signatures; a clerk who finds an impostor removes the account, and that does.
+func (h *History) checkNumbers(a Act) *Finding {
+	for _, r := range h.Unverified {
+		if a.IsUnsealed && slices.Contains(r.Accounts, a.Account) {
+			return &Finding{WrongNumber, r.Entry}
+		}
+	}
+	return nil
 }
 
 // covers reports whether an act, such as a ballot, was made by one of the accounts that r unlinked from a home, before
@@ -337,5 +362,8 @@ func (h *History) MayFindFlaw() bool {
 	return h.HasRemovals() || len(h.Bindings) > 0 || slices.ContainsFunc(h.Sales, isReverted)
 }
 
-// HasRemovals reports whether the home has a recorded death, an impostor, or an account whose number was taken back.
-func (h *History) HasRemovals() bool { return len(h.Deaths)+len(h.Impostors)+len(h.TakeBacks) > 0 }
+// HasRemovals reports whether the home has a recorded death, an impostor, a listed owner who was only a tenant, or an
+// account whose number was taken back or marked as wrong.
+func (h *History) HasRemovals() bool {
+	return len(h.Deaths)+len(h.Impostors)+len(h.TakeBacks)+len(h.Tenants)+len(h.Unverified) > 0
+}

@@ -43,6 +43,7 @@ const (
 	Keep     EntryKind = "keep"    // the owner keeps the phone ballot over a conflicting paper
 	Retract  EntryKind = "retract" // the office retracts a paper entered for the wrong voter (录错撤回)
 	Strike   EntryKind = "strike"  // the office invalidates a paper's entry in the receipt log (登记作废)
+	Rerank   EntryKind = "rerank"  // the author of a poll's answer turns out to be a tenant, or an owner after all
 	Choose   EntryKind = "choose"  // the owner, or a second clerk, says which of the differing sheets counts
 	Neither  EntryKind = "neither" // a second clerk finds that none of the differing sheets is the later one
 )
@@ -70,6 +71,8 @@ type Entry struct {
 	// Outranks marks an owner's paper ballot that replaces a NonOwner's phone ballot instead of conflicting with it.
 	// Papers stored without the mark still conflict, so that their histories replay as they were recorded.
 	Outranks bool
+	// IsDemoted marks a version that was stored as an owner's, and that a Rerank entry has made a NonOwner's.
+	IsDemoted bool
 
 	// Sheet is 0 on the versions of a voter's first sheet, and numbers the further sheets from 2. Without further sheets
 	// each paper replaces the one before it; with them, see rankSheets. Only that ranking reads the next three fields.
@@ -86,6 +89,7 @@ type Entry struct {
 	//   - Withdraw and Settle: the co-owners' dispute.
 	//   - Retract: the paper ballot being retracted.
 	//   - Strike: the paper ballot that loses its entry in the receipt log (收票登记).
+	//   - Rerank: the ballot that takes the entry's NonOwner.
 	//   - Choose: the sheet that counts.
 	//   - Neither: the last of the differing sheets. The entry itself then counts, as an invalid ballot.
 	Confirms         int
@@ -220,6 +224,8 @@ func (l *Ledger) Apply(e Entry) Standing {
 		return l.retractPaper(e)
 	case Strike:
 		return l.strikePaper(e)
+	case Rerank:
+		return l.rerankBallot(e)
 	default:
 	}
 	l.history = &entryList{e, l.history}
@@ -242,6 +248,8 @@ func (l *Ledger) applyEntry(e Entry) Standing {
 	case e.Confirms > 0:
 		return l.confirmPaper(e)
 	case l.isDisputedOrSettled():
+		return Rejected
+	case e.Phone && e.IsDemoted && l.HasOwnersAnswer():
 		return Rejected
 	case e.Phone:
 		l.conflicting = Entry{}
@@ -339,7 +347,9 @@ func (l *Ledger) awaitSecondCheck(paper Entry) Standing {
 
 // yieldsToPhone reports whether the counted ballot was cast by phone, and the paper cannot replace it unconfirmed.
 func (l *Ledger) yieldsToPhone(paper Entry) bool {
-	outranks := paper.Outranks && l.current.NonOwner
+	outranksDemoted := l.current.IsDemoted && paper.isValid() && !paper.NonOwner
+	hasPrecedence := paper.Outranks || outranksDemoted
+	outranks := hasPrecedence && l.current.NonOwner
 	return l.current.Phone && !outranks
 }
 

@@ -52,6 +52,7 @@ type BuildingCount struct {
 // VoteWork holds the stored data from which the office's checklist for a published vote is built.
 type VoteWork struct {
 	Vote
+	EstateID  string
 	HasOpened bool
 	Photos    []string // file IDs of photos of the posted notice
 

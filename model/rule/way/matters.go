@@ -10,7 +10,7 @@ import (
 // MatterCode identifies a kind of open matter.
 type MatterCode string
 
-// The kinds of open matter. The last three occur only in owners' votes.
+// The kinds of open matter.
 const (
 	PapersUnentered   MatterCode = "papers_unentered"
 	PapersUntyped     MatterCode = "papers_untyped"
@@ -23,6 +23,8 @@ const (
 	DenialOpen        MatterCode = "denial_open"
 	DoubtOpen         MatterCode = "doubt_open"
 	CandidateInDoubt  MatterCode = "candidate_in_doubt"
+	EndingWaiting     MatterCode = "ending_waiting"
+	OwnerQuestioned   MatterCode = "owner_questioned"
 )
 
 // Matter is one kind of unfinished work that could change a vote's count. A vote is not sealed (封存) while it has one.
@@ -32,7 +34,7 @@ type Matter struct {
 	Count    int
 	Message  string
 	Homes    []string // labels, where the homes are known
-	StaffIDs []string // those who typed the papers or proposed the corrections, and so cannot confirm them
+	StaffIDs []string // those who typed the papers or proposed the changes, and so cannot confirm them
 }
 
 // Matters holds what a vote's seal waits for.

@@ -44,6 +44,8 @@ var remedies = map[string]remedy{
 	"denial_open":        {ResolveDoubts, "去核实", "/doubts", false},
 	"doubt_open":         {ResolveDoubts, "去核实", "/doubts", false},
 	"candidate_in_doubt": {ResolveDoubts, "去核实", "/doubts", false},
+	"ending_waiting":     {ResolveDoubts, "去复核", "/endings", false},
+	"owner_questioned":   {ResolveDoubts, "去确认", "/estates/{estate}/roll", false},
 	"answers_waiting":    {ResolveDoubts, "去核对", waitingAnswersOf, false},
 	"correction_waiting": {ResolveDoubts, "去复核", "", false},
 
@@ -94,7 +96,7 @@ func (w VoteWork) addWarnings(list Checklist, page string) Checklist {
 	for _, warning := range w.listWarnings() {
 		r := findRemedy(warning.Code)
 		warning.Button = r.button
-		warning.Link = r.linkFrom(page)
+		warning.Link = strings.ReplaceAll(r.linkFrom(page), "{estate}", w.EstateID)
 		line := list.find(r.line)
 		line.Warnings = append(line.Warnings, warning)
 		line.Done = line.Done && r.isNote

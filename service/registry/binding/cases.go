@@ -32,6 +32,8 @@ type Flags struct {
 	EndedBefore  bool // staff have ended a binding of this account to the home before
 	Unlisted     bool // verified as an owner, but linked to nobody on the owners' list
 	AwaitsSecond bool // one clerk has approved it with a change to the owners' list; a second must confirm
+
+	ReopenedFor model.Reopening
 }
 
 // OwnerMatch is the result of comparing a binding request with one owner of the home.
@@ -55,7 +57,7 @@ type caseRow struct {
 
 var (
 	caseColumns = `b.id, b.property_id, p.label, b.estate_id, e.name AS estate, b.relation, b.status, b.proof, b.reason,
-b.created_at, b.decided_at, b.name, b.phone, b.owner_id, b.to_answer,
+b.created_at, b.decided_at, b.name, b.phone, b.owner_id, b.to_answer, b.reopened_for,
 ` + isEndable + " AS endable, " + hasFormerSay + ` AS former,
 EXISTS (SELECT 1 FROM bindings x WHERE x.resident_id = b.resident_id AND x.property_id = b.property_id
 AND x.ending_id <> '') AS ended_before,
@@ -82,8 +84,8 @@ type Filter struct {
 }
 
 // ListBindings returns a page of the bindings in the caller's area that match the filter, by default the oldest first,
-// and their total number. A list of pending requests omits those made only to answer a poll or survey, unless the
-// filter names a home or a queue.
+// and their total number. A list of pending requests omits sellers and those made only to answer a poll or survey,
+// unless the filter names a home or a queue.
 func (s *Service) ListBindings(ctx context.Context, caller model.Caller,
 	c Filter) ([]Review, int64, error) {
 	from, args := casesFrom, []any{access.Area(caller.AreaCode), s.Now()}
@@ -101,7 +103,7 @@ func (s *Service) ListBindings(ctx context.Context, caller model.Caller,
 	switch c.Queue {
 	case "":
 		if c.Status == model.BindingPending && c.PropertyID == "" {
-			list.From += " AND b.to_answer = 0"
+			list.From += " AND b.to_answer = 0 AND b.reopened_for <> 'sale'"
 		}
 	case "to_answer":
 		list.From += " AND b.status = 'pending' AND b.to_answer = 1"

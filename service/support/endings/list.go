@@ -45,8 +45,19 @@ func (s *Service) Open(ctx context.Context, db *gorm.DB, caller model.Caller, id
 func (s *Service) ListApplied(db *gorm.DB, estateIDs []string, kinds ...string) ([]*Run, error) {
 	const query = `SELECT * FROM endings WHERE estate_id IN ? AND kind IN ? AND effective_at IS NOT NULL
 ORDER BY effective_at, id`
+	return s.listRuns(db, query, estateIDs, kinds)
+}
+
+// ListProposed returns the decrypted change records (变更登记) of an estate and the given kinds that await a second
+// clerk's confirmation, oldest first.
+func (s *Service) ListProposed(db *gorm.DB, estateID string, kinds ...string) ([]*Run, error) {
+	const query = "SELECT * FROM endings WHERE estate_id = ? AND kind IN ? AND status = 'proposed' ORDER BY id"
+	return s.listRuns(db, query, estateID, kinds)
+}
+
+func (s *Service) listRuns(db *gorm.DB, query string, args ...any) ([]*Run, error) {
 	var rows []model.Ending
-	if err := db.Raw(query, estateIDs, kinds).Scan(&rows).Error; err != nil {
+	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the endings of estates: %w", err)
 	}
 	runs := make([]*Run, len(rows))

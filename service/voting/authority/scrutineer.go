@@ -23,7 +23,7 @@ const scrutineerName vault.Field = "scrutineer.name"
 
 // ownerBinding selects an owner's binding to a home on a voter roll, and says whether the owner is on that roll. It
 // finds a seller's binding too, although the sale has sent it back for verification.
-var ownerBinding = "SELECT t.resident_id, t.name, " + roll.IsOwner + " AS is_on_roll FROM " +
+var ownerBinding = "SELECT t.resident_id, t.name, t.owner_id, " + roll.IsOwner + " AS is_on_roll FROM " +
 	registry.LinksOfBinding + ` t
 JOIN roll_properties p ON p.property_id = t.property_id WHERE t.relation = 'owner' AND p.motion_id = ?
 ORDER BY is_on_roll DESC LIMIT 1`
@@ -40,8 +40,8 @@ func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motio
 			return motion.ErrNotPublished
 		}
 		var owner struct {
-			ResidentID, Name string
-			IsOnRoll         bool
+			ResidentID, Name, OwnerID string
+			IsOnRoll                  bool
 		}
 		err = tx.Raw(ownerBinding, bindingID, s.Now(), bindingID, bindingID, motionID).Take(&owner).Error
 		if errors.Is(err, gorm.ErrRecordNotFound) {
@@ -53,7 +53,7 @@ func (s *Service) NameScrutineer(ctx context.Context, caller model.Caller, motio
 		if !owner.IsOnRoll {
 			return ErrNotOnRoll.At("body.binding_id", "这户已过户或产权人有变动，这位产权人不在本次表决的名册上")
 		}
-		name, err := s.Vault.Decrypt("binding.name", owner.Name)
+		name, err := registry.ReadBoundName(tx, s.Vault, owner.Name, owner.OwnerID)
 		if err != nil {
 			return fmt.Errorf("read a scrutineer's name: %w", err)
 		}
@@ -171,4 +171,47 @@ func (s *Service) RequireScrutineer(ctx context.Context, caller model.Caller, mo
 	const query = "SELECT motion_id FROM scrutineers WHERE motion_id = ? AND resident_id = ? AND dismissed_at IS NULL"
 	_, err := store.One[model.Scrutineer](s.DB.Read(ctx), "a scrutineer of motion "+motionID, query, motionID, caller.ID)
 	return err
+}
+
+var (
+	namelessScrutineers = `SELECT s.motion_id, s.resident_id FROM scrutineers s JOIN motions m ON m.id = s.motion_id
+WHERE s.name = '' AND m.stage = 'published'`
+	ownerOfAccount = "SELECT t.owner_id FROM " + registry.ResidentLinks(ofResident) + ` t
+JOIN roll_properties p ON p.property_id = t.property_id WHERE p.motion_id = ? AND t.owner_id <> '' LIMIT 1`
+)
+
+// BackfillScrutineerNames gives their listed names to the nameless scrutineers of running votes. A sealed result
+// covers the names that it had, so those stay.
+func (s *Service) BackfillScrutineerNames(ctx context.Context) error {
+	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+		nameless, err := store.All[model.Scrutineer](tx, "nameless scrutineers", namelessScrutineers)
+		if err != nil {
+			return err
+		}
+		for _, row := range nameless {
+			if err := s.backfillName(tx, row); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+func (s *Service) backfillName(tx *gorm.DB, row model.Scrutineer) error {
+	m, err := s.LockMotion(tx, row.MotionID)
+	if err != nil || m.Stage != model.StagePublished {
+		return err
+	}
+	ownerID, err := store.Value[string](tx, "the owner of a scrutineer", ownerOfAccount, row.ResidentID, s.Now(),
+		row.ResidentID, m.ID)
+	if err != nil {
+		return err
+	}
+	name, err := registry.ReadBoundName(tx, s.Vault, "", ownerID)
+	if err != nil {
+		return err
+	}
+	const update = "UPDATE scrutineers SET name = ? WHERE motion_id = ? AND resident_id = ?"
+	return store.Exec(tx, "name a scrutineer of motion "+m.ID, update, s.Vault.Encrypt(scrutineerName, name), m.ID,
+		row.ResidentID)
 }

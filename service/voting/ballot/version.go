@@ -153,7 +153,7 @@ func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, 
 	b.Standing = ledger.Apply(entryOf(b))
 	row.Version = b.Version
 	row.OpenConflict, row.Unconfirmed = ledger.OpenConflict().Version, ledger.Unconfirmed().Version
-	if current := ledger.Current().Version; current != row.CurrentVersion {
+	if current := ledger.Current().Version; current != row.CurrentVersion || b.Word == vote.Rerank {
 		standing := b
 		switch {
 		case current == 0:
@@ -162,6 +162,7 @@ func applyVersion(ledger vote.Ledger, versions []model.Ballot, b *model.Ballot, 
 			standing = &versions[current-1]
 		}
 		setCurrentBallot(row, standing)
+		row.ByOwner = row.ByOwner && !ledger.Current().IsDemoted
 	}
 	digestVersion(b, row.Ref)
 }

@@ -89,7 +89,7 @@ func (s *Service) saveOutcome(ctx context.Context, tx *gorm.DB, caller model.Cal
 			return fmt.Errorf("find the owners of call %s: %w", call.ID, err)
 		}
 		for _, id := range people {
-			if err := registry.SetWrongNumber(tx, s.Vault, id, call.Phone, wrong, s.Now()); err != nil {
+			if err := registry.SetWrongNumber(s.DB, tx, s.Vault, id, call.Phone, wrong, s.Now()); err != nil {
 				return err
 			}
 		}

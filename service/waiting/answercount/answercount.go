@@ -65,7 +65,11 @@ const (
 	VoterHasAnswer = `(rv.invalid_reason = 'disputed' OR EXISTS (SELECT 1 FROM ballots sb WHERE sb.motion_id = rv.motion_id
 AND sb.voter_id = rv.id AND sb.version IN (rv.current_version, rv.unconfirmed)
 AND (sb.choice <> 'invalid' OR sb.word = 'neither')
-AND (sb.relation NOT IN ` + nonOwners + " OR " + isByNonOwner + ")))"
+AND (` + presentRelation + " NOT IN " + nonOwners + " OR " + isByNonOwner + ")))"
+	// presentRelation is the relation by which the ballot sb ranks now.
+	presentRelation = `COALESCE((SELECT sr.relation FROM ballots sr WHERE sr.motion_id = sb.motion_id
+AND sr.voter_id = sb.voter_id AND sr.confirms = sb.version AND sr.word = 'rerank' ORDER BY sr.version DESC LIMIT 1),
+sb.relation)`
 	// CouldCount is an SQL subquery on a willingness poll (motions, alias m). It counts the answers that unverified
 	// residents gave by phone and that still await a clerk's decision. Answers are left out if VoterHasAnswer.
 	CouldCount = "(SELECT COUNT(*) " + waitingOfVoters + "w.motion_id = m.id AND NOT " + VoterHasAnswer + ")"

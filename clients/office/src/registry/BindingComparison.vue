@@ -105,6 +105,9 @@ const headline = computed((): string => {
     </div>
     <p v-if="file.remark" class="told">名册备注：{{ file.remark }}</p>
     <p v-if="file.was_owner" class="told">这是原产权人的姓名，房屋已经登记过户。确已卖出的，不应再作为产权人绑定。</p>
+    <p v-if="request.reopened_for === 'wrong_number'" class="told">
+      这个账号凭名册上的电话核实，那个电话已标为号码有误。请见到本人和证件再通过；通过以前，它在进行中的表决里投的票列入“待核实”。
+    </p>
     <p v-if="request.ended_before" class="told">
       该账号与本户的绑定曾被解除，请先<RouterLink :to="homePage">查看原因</RouterLink>。
     </p>

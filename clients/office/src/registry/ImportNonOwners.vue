@@ -37,7 +37,6 @@ const shown = computed(() => props.people.slice((page.value - 1) * PAGE_SIZE, pa
       </tbody>
     </table>
     <PageTurner v-if="people.length > PAGE_SIZE" v-model="page" :total="people.length" :size="PAGE_SIZE" unit="人" />
-    <p class="hint">到房屋页面“解除绑定”并选“账号不是本人的”，他以业主名义投过的票、签过的字才会交街道处理。</p>
   </section>
 </template>
 

@@ -20,9 +20,6 @@ const { data, failed, refresh } = useQuery(() =>
         <h2>待确认<small>确认之后，才能发布涉及这些房屋的业主表决</small></h2>
         <p v-if="!data.questions.length" class="soft">没有要确认的。</p>
         <RollQuestions :estate="id" :questions="data.questions" :recheck="refresh" />
-        <p v-if="data.questions.some((q) => q.kind === 'is_owner')" class="hint">
-          不是产权人却已经用手机投票、签字的，请到房屋页面“解除绑定”，选“账号不是本人的”，票和签字才会交街道处理。
-        </p>
       </section>
       <section class="card" aria-label="已确认">
         <h2>已确认</h2>

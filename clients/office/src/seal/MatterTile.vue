@@ -24,6 +24,7 @@ const ICONS: Partial<Record<Matter['code'], IconName>> = {
   sheets_differ: 'users',
   answers_waiting: 'phone',
   correction_waiting: 'house',
+  ending_waiting: 'users',
 }
 const page = '/motions/' + props.motion.id
 const remedy = computed(() => findRemedy(props.motion, props.matter))
@@ -47,6 +48,10 @@ const advice = computed((): string => {
       return `请业主在手机上选一张，或由${own ? '同事' : '没有录后一张的人'}对照原件确认先后。`
     case 'correction_waiting':
       return own ? '是您提出的，请同事登录复核。' : `${names}提出的，可以更正，也可以不更正。`
+    case 'ending_waiting':
+      return (own ? '是您登记的，请同事登录复核。' : `${names}登记的。`) + '复核通过的，这些票还要核实。'
+    case 'owner_questioned':
+      return '是产权人的，票照常计入；不是的，票还要核实。'
     case 'answers_waiting':
       return '核对以后才计入。'
     default:
@@ -78,7 +83,9 @@ const misread = useQuery(async (): Promise<number> => {
     <div class="others">
       <template v-if="matter.code === 'papers_unentered'">
         <WriteOffButton :motion="motion" @changed="$emit('changed')" />
-        <RouterLink :to="page + '?tab=receipts'">这批票登记前就录过了</RouterLink>
+        <RouterLink :to="page + '?tab=receipts'">{{
+          matter.staff.length ? '查看要作废的登记' : '这批票登记前就录过了'
+        }}</RouterLink>
       </template>
       <NoneCameButton
         v-else-if="matter.code === 'papers_untyped' && !motion.none_came && !isPoll(motion)"

@@ -50,6 +50,10 @@ export function findRemedy(motion: Motion, matter: Matter): Remedy {
       return { icon: 'check-check', words: '核对手机作答', link: '/waiting-answers?motion=' + motion.id }
     case 'correction_waiting':
       return { icon: 'pencil-line', words: matter.own ? '查看更正' : '复核更正', link: page + '?do=check_roll' }
+    case 'ending_waiting':
+      return { icon: 'check-check', words: matter.own ? '查看或取消' : '去复核', link: '/endings' }
+    case 'owner_questioned':
+      return { icon: 'user-round-search', words: '确认是不是产权人', link: `/estates/${motion.estate_id}/roll` }
     default:
       return { icon: 'search', words: '去核实', link: page + '?do=resolve_doubts' }
   }

@@ -92,7 +92,8 @@ const closesAt = computed(() => (props.motion.closed_early ? props.motion.sealed
         </p>
       </template>
     </div>
-    <WaitingNote :id="motion.id" of="motion" :waiting="motion.waiting_answers" />
+    <!-- After the close, an answer that cannot count asks nothing of the clerk. -->
+    <WaitingNote :id="motion.id" of="motion" :waiting="motion.uncounted?.answers ?? motion.waiting_answers" />
     <p v-if="readsVoters && motion.waiting?.bindings && motion.status === 'open'" class="hint">
       {{ motion.waiting.bindings }} 位居民申请核对身份。
       <RouterLink class="check" :to="'/bindings?estate=' + motion.estate_id">核对身份</RouterLink>

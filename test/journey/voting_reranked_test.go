@@ -1,0 +1,115 @@
+package journey
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"gongdi/api/apitest"
+	"gongdi/model"
+)
+
+func (w *households) wantChoices(motion string, agree, oppose float64) {
+	w.T.Helper()
+	tally := w.Get(w.clerk, staffMotion(motion)+"/tally").Want(200)
+	if tally.Number("agree", "heads") != agree || tally.Number("oppose", "heads") != oppose {
+		w.T.Errorf("want %v for and %v against: %s", agree, oppose, tally.Raw)
+	}
+}
+
+func TestAPollAnswerOfAVoterWhoIsFoundToBeATenantRanksAsATenants(t *testing.T) {
+	t.Parallel()
+	for steps, isOwnersCounted := range map[string]bool{
+		"phone found":             false,
+		"phone found paper":       true,
+		"phone paper found":       true,
+		"paper phone found":       true,
+		"sheet found paper":       true,
+		"phone paper found owner": false,
+	} {
+		t.Run(steps, func(t *testing.T) {
+			apitest.Each(t, func(t *testing.T, h *apitest.App) {
+				w, callTenant := importOwnerThenTenant(h, "周试兰")
+				w.second = w.Staff(model.RoleStreet, apitest.Street)
+				her, _ := w.claim("her", 0, "甲", "document", "verified")
+				poll := w.put("变迁里", object{"paper_check": "single"})
+				typePaper := func(choice string) {
+					w.Put(w.clerk, staffAPI+w.ballotOf(poll, 0),
+						fields{"channel": "paper", "choice": choice, "signed_on": w.day(0), "another": true}).Want(200)
+				}
+				for step := range strings.FieldsSeq(steps) {
+					w.Wait(time.Second)
+					switch step {
+					case "phone":
+						w.cast(her, poll, 0, "agree").Want(200)
+					case "sheet": // hers, typed as the owner's
+						typePaper("agree")
+					case "paper": // the real owner's
+						typePaper("oppose")
+					case "found":
+						callTenant()
+						w.answerRoll("is_owner", false, 0).Want(200)
+					case "owner": // The answer was a mistake.
+						w.answerRoll("is_owner", true, 0).Want(200)
+					}
+				}
+				w.applyCorrections(poll)
+				w.wantDoubts()
+				w.closeAndVerify(poll)
+				if isOwnersCounted {
+					w.wantChoices(poll, 0, 1)
+				} else {
+					w.wantChoices(poll, 1, 0)
+				}
+			})
+		})
+	}
+}
+
+func TestAnOwnersWaitingAnswerOutranksThatOfAVoterWhoIsFoundToBeATenant(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w, callTenant := importOwnerThenTenant(h, "周试兰")
+		w.second = w.Staff(model.RoleStreet, apitest.Street)
+		her, _ := w.claim("her", 0, "甲", "document", "verified")
+		poll := w.put("变迁里", object{"paper_check": "single"})
+		w.cast(her, poll, 0, "agree").Want(200)
+		(&namesOnly{households: w, t: t, poll: poll}).arrive(0, object{"name": "测试戊"}).choose("oppose")
+		w.wantMatters(poll)
+		callTenant()
+		w.answerRoll("is_owner", false, 0).Want(200)
+		w.applyCorrections(poll)
+		w.wantMatters(poll, "answers_waiting 1")
+	})
+}
+
+func TestAnOwnersPaperCountsWheneverAnImpostorsBallotIsStruck(t *testing.T) {
+	t.Parallel()
+	for _, steps := range []string{"phone strike paper check", "phone paper strike check", "paper check phone strike"} {
+		t.Run(steps, func(t *testing.T) {
+			eachHouseholds(t, func(t *testing.T, w *households) {
+				vote := w.openVote()
+				stranger, binding := w.claim("stranger", 0, "甲", "phone", "verified")
+				for step := range strings.FieldsSeq(steps) {
+					w.Wait(time.Second)
+					switch step {
+					case "phone":
+						w.cast(stranger, vote, 0, "abstain").Want(200)
+						w.cast(stranger, vote, 0, "agree").Want(200)
+					case "paper":
+						w.Put(w.clerk, staffAPI+w.ballotOf(vote, 0),
+							fields{"channel": "paper", "choice": "oppose", "signed_on": w.day(0)}).Want(200)
+					case "check":
+						w.wantMatters(vote, "paper_unconfirmed 1")
+						w.Post(w.second, staffAPI+w.ballotOf(vote, 0)+"/confirm", nil).Want(200)
+					case "strike":
+						w.act(w.second, w.endBinding(binding, "not_the_person"), "confirm").Want(200)
+						w.strikeTogether(w.second, w.wantDoubts("ballot impostor")...)
+					}
+				}
+				w.closeAndVerify(vote, "作废1户无权提交的表决票")
+				w.wantChoices(vote, 0, 1)
+			})
+		})
+	}
+}
