@@ -12,24 +12,53 @@ type rollLine struct {
 	ballots  []*act // in the order in which they began to count
 	pending  *act   // a paper that lacks its check or its receipt line
 	isVoided bool
+
+	hasSeveral bool // a further sheet came although the owner's counted
+	isSettled  bool // a colleague has compared its differing sheets
+	laterSheet *act // what she found; nil if neither is later
 }
 
 func (l *rollLine) belongsTo(p *person) bool {
 	return slices.Contains(l.owners, p) || slices.ContainsFunc(p.follows, l.belongsTo)
 }
 
-// listValid returns the ballots that have not been taken out of the count. Each has replaced the one before.
+// listValid returns the ballots that have not been taken out of the count.
 func (l *rollLine) listValid() []*act {
-	return filter(l.ballots, func(b *act) bool { return !b.isOut })
+	return filter(l.ballots, func(b *act) bool { return !b.isOut && b.choice != "invalid" })
 }
 
-// standing returns the ballot that counts, or nil.
-func (l *rollLine) standing() *act {
-	if valid := l.listValid(); len(valid) > 0 {
-		return valid[len(valid)-1]
+// listRivals returns the ballots of which one counts: the last one, or the owner's sheets unless her phone came last.
+func (l *rollLine) listRivals() []*act {
+	valid := l.listValid()
+	if len(valid) == 0 {
+		return nil
 	}
-	return nil
+	last := valid[len(valid)-1]
+	ofOwner := filter(valid, func(b *act) bool { return b.sender() == nil && b.isOfOwner() })
+	yieldsToSheets := last.sender() == nil || last.isOfTenant
+	if yieldsToSheets && len(ofOwner) > 0 {
+		return ofOwner
+	}
+	return []*act{last}
 }
+
+// hasDifferingSheets reports whether two sheets of the owner wait for a colleague. The model draws no equal ones.
+func (l *rollLine) hasDifferingSheets() bool { return len(l.listRivals()) > 1 && !l.isSettled }
+
+// standing returns the ballot that counts, or nil. Until differing sheets are settled, the first stands in for them.
+func (l *rollLine) standing() *act {
+	switch rivals := l.listRivals(); {
+	case len(rivals) == 0:
+		return nil
+	case len(rivals) > 1 && l.isSettled:
+		return l.laterSheet
+	default:
+		return rivals[0]
+	}
+}
+
+// isCancelledOut reports whether a ballot is invalid because neither of two differing sheets is the later one.
+func (l *rollLine) isCancelledOut() bool { return len(l.listRivals()) > 1 && l.standing() == nil }
 
 // choice is empty if no ballot counts.
 func (l *rollLine) choice() string {
@@ -77,11 +106,17 @@ func (l *rollLine) takeOut(b *act) {
 	}
 }
 
-// void takes out a ballot from a phone, with all that it had replaced. A paper among those must be typed again.
+// void takes out a ballot from a phone, with all that it had replaced. The papers stay, unless another account has cast
+// too; then they must be typed again.
 func (l *rollLine) void() {
 	l.isVoided = true
-	endActs(l.ballots)
+	sender := l.standing().by
+	keepsPapers := !slices.ContainsFunc(l.ballots, func(b *act) bool { return b.by != nil && b.by != sender && !b.isOut })
 	for _, b := range l.ballots {
+		if keepsPapers && b.sender() == nil {
+			continue
+		}
+		b.isGone = true
 		b.isOut = true
 		if b.sender() == nil {
 			b.isRetracted = true
@@ -92,8 +127,16 @@ func (l *rollLine) void() {
 // isOfOwner reports whether there is a ballot, and an owner or somebody in her right gave it.
 func (a *act) isOfOwner() bool { return a != nil && !a.isOfTenant }
 
+// isReplaced reports whether a ballot neither counts nor could yet.
 func (a *act) isReplaced() bool {
-	return a.line != nil && a != a.line.standing() && a != a.line.pending
+	l := a.line
+	if l == nil {
+		return false
+	}
+	if l.hasDifferingSheets() || l.isCancelledOut() {
+		return !slices.Contains(l.listRivals(), a)
+	}
+	return a.choice == "invalid" || a != l.standing() && a != l.pending
 }
 
 // isOverwritten reports whether staff have entered another answer in a ballot's place.

@@ -109,6 +109,7 @@ func (w *world) reviewArea() bool {
 	if s.area == s.home.area {
 		s.home.area += 1 + w.draw(20)
 		w.must(w.street, "PATCH /staff/properties/"+s.home.id, object{"area_m2": s.home.area, "reason": "实测"})
+		w.followRegister(w.street, s.home.estate)
 		w.checkPot(s.pot)
 	}
 	decision := []string{"keep", "recompute"}[w.draw(2)]

@@ -20,6 +20,9 @@ var situations = []string{
 	"an owners' vote is postponed for papers_unentered",
 	"the seal waits for a correction while the former owner's ballot counts",
 	"a correction removes the former owner's ballot",
+	"a correction adds a home", "a correction removes a home", "a correction changes an area",
+	"an invalid sheet comes after a valid one", "of differing sheets paper stands", "of differing sheets neither stands",
+	"a correction is refused", "an outdated correction is replaced",
 	"an owner's number is typed after she answered by phone and signed otherwise",
 	"the owner's paper comes after a tenant's phone",
 	"the owner's phone comes after a tenant's paper",
@@ -36,6 +39,7 @@ var situations = []string{
 	"an account whose number is taken back cannot cast again",
 
 	"the seal waits for answers_waiting", "the seal waits for denial_open", "the seal waits for doubt_open",
+	"the seal waits for ending_waiting", "a poll waits for a denial",
 	"the seal waits for papers_untyped", "the seal waits for receipt_missing", "the seal waits longer than eight weeks",
 	"papers are written off", "no paper came", "papers are logged after the first end of counting",
 	"cancelled with an open matter",
@@ -55,7 +59,10 @@ func (w *world) noteWait(v *vote, matters map[string]int) {
 			w.reach("an owners' vote is postponed for " + code)
 		}
 	}
-	if slices.ContainsFunc(v.listWaitingCorrections(), func(c *correction) bool { return c.line.standing() != nil }) {
+	if v.isPoll() && matters["denial_open"] > 0 {
+		w.reach("a poll waits for a denial")
+	}
+	if slices.ContainsFunc(v.corrections, v.losesBallot) {
 		w.reach("the seal waits for a correction while the former owner's ballot counts")
 	}
 	if v.isPostponed && w.app.Now().Sub(v.firstEnd) > 8*week {
@@ -145,6 +152,9 @@ func (w *world) holdContest() {
 	}
 	papers := []move{onVote(w.typePaper), onVote(w.typePaper), onVote(w.typePaper), onVote(w.logPapers),
 		onVote(w.checkPaper), onVote(w.retractPaper)}
+	if !v.takesAnswers() {
+		papers = append(papers, onVote(w.typeFurtherSheet), onVote(w.typeFurtherSheet))
+	}
 	if v.isPrinted && w.draw(2) == 0 { // none comes back
 		papers = nil
 	}
@@ -172,16 +182,19 @@ func (w *world) listEarlyMoves() []move {
 // nor taking a sale back.
 func (w *world) listAnyTimeMoves(v *vote) []move {
 	moves := []move{w.finishMatter, w.finishMatter, w.trySealing, anyVote(w.sellByForm), anyVote(w.sellByPatch),
-		w.takeNumberBack, onEstate(w.callTenant), onEstate(w.answerQuestion)}
+		w.takeNumberBack, onEstate(w.callTenant), onEstate(w.answerQuestion), w.changeRegister, w.changeRegister}
 	if v.takesAnswers() {
 		return append(moves, w.decideAnswer, w.decideAnswer, w.verifyApplicant, w.verifyByNumber, w.verifyByNumber,
 			w.retractAccepted)
 	}
-	moves = append(moves, anyVote(w.recordDeath), anyVote(w.approveHeir), anyVote(w.takeBack))
-	if !v.isPoll() {
-		moves = append(moves, anyVote(w.denyBeforeSeal), anyVote(w.decideSomeDoubt))
-	}
-	return moves
+	return append(moves, anyVote(w.recordDeath), anyVote(w.approveHeir), anyVote(w.takeBack), anyVote(w.denyBeforeSeal),
+		anyVote(w.decideSomeDoubt), w.proposeEnding)
+}
+
+// changeRegister adds, imports, retires or corrects homes.
+func (w *world) changeRegister(*vote) {
+	changes := []func() bool{w.addHome, w.importForgottenHomes, w.retireHome, w.correctHome}
+	changes[w.draw(len(changes))]()
 }
 
 func (w *world) listOpenMoves(v *vote) []move {
@@ -253,12 +266,17 @@ func (w *world) endContest(v *vote) {
 	}
 }
 
-func (w *world) castAsTenant(v *vote) { w.castFor(w.bindTenant(w.pickHome()), v) }
+func (w *world) castAsTenant(v *vote) {
+	if h := w.pickHome(); v.hasLiving(h) {
+		w.castFor(w.bindTenant(h), v)
+	}
+}
 
 // castAgainstPaper has an owner cast where a tenant has signed, or a tenant where the owner has.
 func (w *world) castAgainstPaper(v *vote) {
-	paper := prefer(w, filter(v.listCounted(), func(b *act) bool { return b.sender() == nil && b.home.oddity == nil }),
-		func(b *act) bool { return b.isOfTenant })
+	paper := prefer(w, filter(v.listCounted(), func(b *act) bool {
+		return b.sender() == nil && b.home.oddity == nil && b.home.isLiving()
+	}), func(b *act) bool { return b.isOfTenant })
 	if paper == nil {
 		return
 	}

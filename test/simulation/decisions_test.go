@@ -63,6 +63,7 @@ func (w *world) publish(v *vote) {
 func (w *world) openVote(v *vote, terms object) {
 	e, now := v.estate, w.app.Now()
 	v.publishedOn = w.today()
+	v.publishedAt = w.next()
 	v.phase = phaseOpen
 	v.firstEnd = v.countUntil
 	body := object{"scope": object{"type": "estate", "id": e.id}, "kind": v.kind, "title": "改造", "text": "是否同意？",
@@ -115,6 +116,9 @@ func (w *world) castFor(a *account, v *vote) bool {
 	}
 	other := line.standing()
 	isTenant := a.role == "tenant"
+	if isTenant && line.isCancelledOut() {
+		return false
+	}
 	if other != nil && other.sender() == nil && other.isOfTenant != isTenant {
 		w.noteRanks(isTenant, "phone", "paper")
 	}

@@ -39,11 +39,14 @@
 //
 // # The oracle of a vote
 //
-// Both tests hold every vote to three rules:
+// Both tests hold every vote to four rules:
 //   - No vote is sealed with an open matter. The model counts them from what was done: papers that are printed, logged,
-//     unchecked or without a receipt line, waiting answers that could count, waiting roll corrections, and an owners'
-//     vote's doubts. The vote's page and the refusal of close must name exactly those. At the end of counting the job
-//     or a reader must hold, postpone or seal the vote as the model says.
+//     unchecked or without a receipt line, differing sheets, waiting answers that could count, waiting roll
+//     corrections, doubts, a proposed death or unbinding, and the question whether a voter is a tenant. The vote's page
+//     and the refusal of close must name exactly those. At the end of counting the job or a reader must hold, postpone
+//     or seal the vote as the model says.
+//   - The roll follows the register. After each change of it, the server must propose exactly the differences that the
+//     model finds, but none that was refused. Only a colleague applies or refuses them.
 //   - Every vote can be brought to its seal, by the ways out of its matters in a random order, or be cancelled.
 //   - Each counted ballot is that of somebody on the roll, or of her agent or heir, or in a poll of a tenant where no
 //     owner has answered. The model draws the roll itself, and the server must count the same ballot for each head:
@@ -54,6 +57,8 @@
 //   - lists with an organisation's several homes, common rooms, a copied ID number, a shared name, or an owner whom a
 //     newer list calls a tenant; and the questions of the roll, which are answered either way and changed;
 //   - sales dated before and after the publication, their roll corrections, deaths, heirs, and taking these back;
+//   - homes that are added, imported, retired or resized during the vote;
+//   - a home's second sheet: an invalid one, a tenant's, or the owner's with the other choice;
 //   - papers that are logged, typed, checked, retracted, denied, written off or said not to have come;
 //   - an owner and a tenant who answer for one home, on paper, by phone or by a waiting answer;
 //   - a seller's and a buyer's waiting answers and proxies on paper, for one vote or for all;
@@ -68,10 +73,13 @@
 // gift, and enters each home's sales in their order. No unverified answer waits in a survey or during a death, and an
 // applicant asks for one home under one name. It clears a home's failed binding attempts (核对不符) before each poll.
 //
-// Its votes have no relatives, representatives other than heirs, scrutineers, co-owners' disputes, invalid papers,
-// extensions or outages, and no paper that conflicts with a phone ballot of its own rank. No receipt line is struck.
-// Only a sale corrects a roll, a buyer does nothing before his sale is entered, and no home of an odd list is sold. A
-// number that was taken back is not typed again. Whether voided ballots leave an election undetermined is the one
+// Its votes have no relatives, representatives other than heirs, scrutineers, co-owners' disputes, extensions or
+// outages, and no paper that conflicts with a phone ballot of its own rank. No sheet is an agent's or is corrected, a
+// home's second sheet never equals its first, and neither is then denied or retracted. No receipt line is struck. A
+// correction that would join or part heads is refused. No
+// home moves to another stairwell or is retired while somebody unverified has answered for it, a buyer does nothing
+// before his sale is entered, and no home of an odd list is sold. No number is marked as wrong, and one that was taken
+// back is not typed again. Nobody answers its surveys. Whether voided ballots leave an election undetermined is the one
 // answer that the model takes from the server.
 //
 // # Running it

@@ -26,6 +26,7 @@ type act struct {
 	applicant   *account  // who gave an accepted answer
 	receipt     *receiptLine
 	isOfTenant  bool
+	isFurther   bool // typed as a further sheet beside the owner's
 	isUnchecked bool
 	isUnlogged  bool
 	isRetracted bool // as typed by mistake
@@ -45,7 +46,7 @@ type doubt struct {
 
 // ownedOn counts the day of a sale for both sides. An heir takes the place of the dead.
 func (p *person) ownedOn(day string) bool {
-	if p.neverOwned || p.soldOn != "" && p.soldOn < day {
+	if p.neverOwned || p.isTenant || p.soldOn != "" && p.soldOn < day {
 		return false
 	}
 	return p.boughtOn <= day || slices.ContainsFunc(p.follows, func(dead *person) bool { return dead.ownedOn(day) })
@@ -89,7 +90,8 @@ func (a *act) author() *account {
 
 // couldBeSigned reports whether the home had somebody who could sign a paper.
 func (a *act) couldBeSigned() bool {
-	return !a.needsOwner() || a.home.oddity != nil || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
+	isOfOddList := a.home.oddity != nil && a.home.oddity.kind != calledTenant
+	return !a.needsOwner() || isOfOddList || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
 		return p.ownedOn(a.ownershipDay()) && (p.livedOn(a.day) || p.hasHeir)
 	})
 }

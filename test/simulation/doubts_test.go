@@ -86,9 +86,36 @@ func (w *world) learnLate() bool {
 	return w.recordDeathOf(a.home, a.person)
 }
 
+// proposeEnding proposes that the account of a counted ballot is an impostor's, or that its owner had died before. The
+// seal waits until a colleague has declined that. Confirmed endings are played by other actions.
+func (w *world) proposeEnding(v *vote) {
+	b := pick(w, v.listCounted(), func(b *act) bool {
+		isOwn := b.by != nil && b.by.role == "owner" && b.by.isBound() && b.home.oddity == nil
+		return isOwn && len(b.decided)+len(b.listOpenCauses()) == 0
+	})
+	if b == nil || v.isPoll() { // a poll's endings need no colleague
+		return
+	}
+	w.focus = b.home
+	request := "POST /staff/bindings/" + b.by.binding + "/end"
+	body := object{"cause": "not_the_person", "reason": "模拟"}
+	if p := b.by.person; p.boughtOn < v.publishedOn && b.day > v.publishedOn && w.draw(2) == 0 {
+		request = "POST /staff/properties/" + b.home.id + "/deaths"
+		body = object{"owner_id": w.ownerID(b.home, p), "on": v.publishedOn, "reason": "模拟"}
+	}
+	w.must(w.clerk(v.estate), request, body)
+	v.endings++
+	w.checkVote(v)
+	w.refuseSeal(v)
+	id := w.get(w.street, "/staff/endings?page_size=1").list("items")[0].text("id")
+	w.must(w.second, "POST /staff/endings/"+id+"/decline", object{"reason": "查无此事"})
+	v.endings--
+}
+
 func isDeniable(a *act) bool {
 	isEntered := a.isPaper() && a.kind != "top_up" && a.home.oddity == nil
-	return isEntered && a.isInEffect() && !a.isOverwritten() && !a.isDenied
+	isAmongSeveral := a.line != nil && a.line.hasSeveral
+	return isEntered && !isAmongSeveral && a.isInEffect() && !a.isOverwritten() && !a.isDenied
 }
 
 // findEntry returns the id under which an undenied paper is listed among its home's entries.

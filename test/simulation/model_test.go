@@ -18,6 +18,7 @@ type person struct {
 	neverOwned            bool      // their purchase was taken back
 
 	isQuestioned   bool // a list calls them a tenant, and no clerk has said otherwise
+	isTenant       bool // a clerk has confirmed that
 	hasTypedNumber bool
 }
 
@@ -51,6 +52,7 @@ type home struct {
 	rolls    int // how many were drawn with it
 
 	formerOwners []*person
+	sales        []*sale
 	typed        *typedNumber // the wrong number, until the home is sold
 
 	oddity  *oddity  // nil for a plain home
@@ -108,6 +110,7 @@ type vote struct {
 	id, kind     string
 	estate       *estate
 	publishedOn  string
+	publishedAt  int // its place among the sales
 	closesAt     time.Time
 	roll         map[*home]*rollLine
 	homes        []*home // those of the roll

@@ -29,8 +29,14 @@ func (w *world) tryPaper(paper *act) bool {
 	body := v.newBallot(paper.choice)
 	body["channel"] = "paper"
 	body["signed_on"] = paper.day
-	if line.standing() != nil {
-		body["reason"] = "又交了一张"
+	// Unless the clerk says that it is a further sheet, a tenant's is refused after the owner's answer.
+	isOutranked := paper.isOfTenant && line.hasOwnersAnswer() && !paper.isFurther
+	if len(line.ballots) > 0 && !isOutranked {
+		body["another"] = true
+	}
+	if paper.choice == "invalid" {
+		body = object{"channel": "paper", "signed_on": paper.day, "another": true, "choice": "invalid",
+			"invalid_reason": "unsigned"}
 	}
 	if paper.isOfTenant {
 		body["relation"] = "tenant"
@@ -38,8 +44,8 @@ func (w *world) tryPaper(paper *act) bool {
 	if paper.receipt != nil {
 		body["receipt_id"] = paper.receipt.id
 	}
-	refusal := refuseIf(paper.isOfTenant && line.hasOwnersAnswer(), "owner_has_answered")
-	if v.wasWrittenOff(line) {
+	refusal := refuseIf(isOutranked, "owner_has_answered")
+	if v.isRestWrittenOff() {
 		refusal = "papers_written_off"
 	}
 	entered := w.try(w.clerk(v.estate), "PUT "+v.path()+"/ballots/"+line.voter, body)
@@ -50,7 +56,7 @@ func (w *world) tryPaper(paper *act) bool {
 	paper.isUnlogged = isClosed(v) && paper.receipt == nil
 	w.addBallot(paper)
 	isWarned := entered.by("warnings", "code")["not_entitled"] != nil
-	w.require(isWarned != paper.wasEntitled(), "the warning on %+v: %s", paper, entered)
+	w.require(paper.choice == "invalid" || isWarned != paper.wasEntitled(), "the warning on %+v: %s", paper, entered)
 	return true
 }
 
@@ -59,8 +65,8 @@ func (w *world) tryPaper(paper *act) bool {
 func (v *vote) takesPaper(l *rollLine, isOfTenant bool) bool {
 	switch {
 	case isOfTenant && l.hasOwnersAnswer():
-		return !v.wasWrittenOff(l) // it is refused for one reason
-	case l.isVoided, l.pending != nil:
+		return !v.isRestWrittenOff() // it is refused for one reason
+	case l.isVoided, l.pending != nil, l.isCancelledOut():
 		return false
 	}
 	return l.standing() == nil || !isOfTenant && !l.hasOwnersAnswer()
@@ -89,6 +95,53 @@ func (w *world) typePaper(v *vote) bool {
 	return isTaken
 }
 
+// typeFurtherSheet types a second sheet for a home whose owner's sheet counts: an invalid one, a tenant's, or the
+// owner's with the other choice.
+func (w *world) typeFurtherSheet(v *vote) bool {
+	first := pick(w, v.listCounted(), func(b *act) bool {
+		isAlone := len(b.line.ballots) == 1 && b.line.pending == nil
+		return isAlone && b.sender() == nil && b.isOfOwner() && !b.isDenied && b.home.oddity == nil
+	})
+	if first == nil {
+		return false
+	}
+	w.focus = first.home
+	paper := &act{vote: v, home: first.home, choice: opposites[first.choice], day: first.day, isFurther: true,
+		receipt: pick(w, v.receipts, v.hasRoom)}
+	switch w.draw(4) {
+	case 0:
+		paper.choice = "invalid"
+	case 1:
+		paper.isOfTenant = v.isPoll()
+	}
+	if !w.tryPaper(paper) {
+		return false
+	}
+	first.line.hasSeveral = true
+	if paper.choice == "invalid" {
+		w.reach("an invalid sheet comes after a valid one")
+	}
+	return true
+}
+
+// settleSheets has a colleague of their typist say which of two differing sheets is later, or that neither is.
+func (w *world) settleSheets(v *vote) {
+	line := pick(w, v.listLines(), (*rollLine).hasDifferingSheets)
+	path := v.path() + "/ballots/" + line.voter
+	rivals := line.listRivals()
+	body := object{"stands": "neither"}
+	if i := w.draw(len(rivals) + 1); i < len(rivals) {
+		sheets := slices.DeleteFunc(w.get(w.street, path).list("sheets"),
+			func(sheet object) bool { return sheet.text("state") != "conflict" })
+		w.require(len(sheets) == len(rivals), "want %d differing sheets: %v", len(rivals), sheets)
+		body = object{"stands": "paper", "sheet": sheets[i].number("sheet")}
+		line.laterSheet = rivals[i]
+	}
+	w.must(w.second, "POST "+path+"/conflict", body)
+	line.isSettled = true
+	w.reach("of differing sheets " + body.text("stands") + " stands")
+}
+
 // checkPaper has a colleague check a paper.
 func (w *world) checkPaper(v *vote) bool {
 	paper := pick(w, v.listPending(), func(paper *act) bool { return paper.isUnchecked })
@@ -105,7 +158,7 @@ func (w *world) checkPaper(v *vote) bool {
 func (w *world) retractPaper(v *vote) bool {
 	paper := pick(w, v.listTyped(), func(paper *act) bool {
 		isLatest := paper.line.pending == paper || paper.line.pending == nil && paper.line.standing() == paper
-		return isLatest && paper.isInEffect() && !paper.isDenied
+		return isLatest && paper.isInEffect() && !paper.isDenied && !paper.line.hasSeveral
 	})
 	if paper == nil {
 		return false
@@ -193,7 +246,7 @@ func (w *world) sayNoneCame(v *vote) {
 // handlePapers logs, types, checks or retracts papers of some running vote.
 func (w *world) handlePapers() bool {
 	v := w.pickVote(isRunning)
-	moves := []func(*vote) bool{w.logPapers, w.typePaper, w.checkPaper, w.retractPaper}
+	moves := []func(*vote) bool{w.logPapers, w.typePaper, w.typeFurtherSheet, w.checkPaper, w.retractPaper}
 	if v == nil || !moves[w.draw(len(moves))](v) {
 		return false
 	}

@@ -208,7 +208,7 @@ func (w *world) approveHeir() bool {
 func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 	buyer := w.newPerson()
 	buyer.boughtOn = on
-	soldAt := w.app.Now()
+	restoreSales := change(&h.sales, append(slices.Clone(h.sales), &sale{on: on, enteredAt: w.next(), sellers: h.owners}))
 	h.typed = nil
 	for _, p := range h.owners {
 		p.soldOn = on
@@ -226,6 +226,7 @@ func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 	return []object{{"name": buyer.name, "document": buyer.document, "phone": buyer.phone}}, func() {
 		restore()
 		restoreFormer()
+		restoreSales()
 		restorePromises()
 		for _, p := range h.owners {
 			p.soldOn = ""
@@ -237,9 +238,6 @@ func (w *world) sell(h *home, on string) (owners []object, undo func()) {
 		}
 		for _, s := range filter(w.stakes, func(s *stake) bool { return slices.Equal(s.keptBy, h.owners) }) {
 			s.keptBy = nil
-		}
-		for _, v := range filter(h.estate.votes, isRunning) {
-			v.followRevert(h, soldAt)
 		}
 	}
 }
@@ -266,11 +264,8 @@ func (w *world) transfer(h *home) bool {
 	sale := w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/transfer",
 		object{"owners": owners, "transferred_on": on}, undo)
 	sale.refusal = h.watchSale()
-	later := filter(w.votes, func(v *vote) bool { return isRunning(v) && v.roll[h] != nil && on < v.publishedOn })
-	w.require(bytes.Count(sale.preview.raw, []byte("，提出名册更正")) == len(later), "want %d corrections: %s", len(later), sale.preview)
-	for _, v := range later {
-		v.proposeCorrection(h)
-	}
+	proposed := w.followRegister(w.clerk(h.estate), h.estate)
+	w.require(bytes.Count(sale.preview.raw, []byte("提出名册更正")) == proposed, "want %d corrections: %s", proposed, sale.preview)
 	return true
 }
 

@@ -93,7 +93,9 @@ func (w *world) correctHome() bool {
 		}
 		body["owners"] = owners
 	}
-	return w.must(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, body).isOK()
+	w.must(w.clerk(h.estate), "PATCH /staff/properties/"+h.id, body)
+	w.followRegister(w.clerk(h.estate), h.estate)
+	return true
 }
 
 func (w *world) newRoom() string { n := w.next(); return fmt.Sprintf("%d%02d", 3+n/20, 1+n%20) }
@@ -107,12 +109,28 @@ func (w *world) addHomeTo(s *stairwell) bool {
 		"building": h.building, "unit": h.unit, "room": h.room, "area_m2": h.area, "reason": "名册漏登",
 		"owners": []object{{"name": p.name, "document": p.document, "phone": p.phone}},
 	}).text("id")
+	w.followRegister(w.clerk(h.estate), h.estate)
+	return true
+}
+
+// importForgottenHomes imports a list of a few new homes. That makes one proposal for each running vote.
+func (w *world) importForgottenHomes() bool {
+	stairs := w.pickHome().stairwell
+	e := stairs.estate
+	var homes []*home
+	for range 2 + w.draw(2) {
+		homes = append(homes, w.newHome(stairs, w.newRoom()))
+	}
+	announced := w.importHomes(homes).list("roll_corrections")
+	w.readIDs(homes)
+	proposed := w.followRegister(w.street, e)
+	w.require(len(announced) == proposed, "want %d corrections: %v", proposed, announced)
 	return true
 }
 
 func (w *world) retireHome() bool {
 	h := pick(w, w.homes, func(h *home) bool { // the model keeps every home of a lift with money
-		return h.isLiving() && len(w.livingHomes(h.estate)) > 3 &&
+		return h.isLiving() && len(w.livingHomes(h.estate)) > 3 && !h.hasApplicant() &&
 			!slices.ContainsFunc(w.pots, func(p *pot) bool { return slices.Contains(p.homes, h) })
 	})
 	if h == nil {
@@ -126,6 +144,7 @@ func (w *world) retireHome() bool {
 		return w.expect(refusal, w.try(w.clerk(h.estate), request, object{"reason": "重复登记"}))
 	}
 	w.record(w.clerk(h.estate), request, object{}, change(&h.retired, true))
+	w.followRegister(w.clerk(h.estate), h.estate)
 	return true
 }
 

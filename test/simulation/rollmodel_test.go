@@ -42,6 +42,25 @@ func (o *oddity) listHeads(isPoll bool) [][]*home {
 	return slices.Collect(slices.Chunk(o.homes, 1))
 }
 
+// findTenant notes that the listed owner is a tenant. In a running poll her answers rank as a tenant's.
+func (o *oddity) findTenant() {
+	h := o.homes[0]
+	h.owners[0].isTenant = true
+	for _, v := range filter(h.estate.votes, isRunning) {
+		if !v.isPoll() {
+			continue
+		}
+		// A paper names no signer. It is taken for hers unless she has answered by phone.
+		answers := filter(v.acts, func(a *act) bool { return a.home == h && a.by != nil })
+		if len(answers) == 0 {
+			answers = filter(v.acts, func(a *act) bool { return a.home == h })
+		}
+		for _, a := range answers {
+			a.isOfTenant = true
+		}
+	}
+}
+
 func listIDs(homes []*home) (ids []string) {
 	for _, h := range homes {
 		ids = append(ids, h.id)
@@ -68,12 +87,13 @@ func (v *vote) drawRoll(plain []*home) {
 		heads = append(heads, o.listHeads(v.isPoll())...)
 	}
 	v.roll = map[*home]*rollLine{}
+	v.refused = map[*home]refusals{}
 	for _, homes := range heads {
 		line := &rollLine{}
 		for _, h := range homes {
 			h.rolls++
 			line.area += h.area
-			line.owners = append(line.owners, h.owners...)
+			line.owners = append(line.owners, filter(h.owners, isOwner)...)
 			v.roll[h] = line
 			v.homes = append(v.homes, h)
 		}

@@ -50,8 +50,13 @@ func (w *world) addOddity(e *estate) {
 	}
 	e.oddities = append(e.oddities, o)
 	w.importHomes(o.homes)
-	stored := w.get(w.street, "/staff/properties?page_size=200&estate_id="+e.id).by("items", "label")
-	for _, h := range o.homes {
+	w.readIDs(o.homes)
+}
+
+// readIDs gives imported homes of one estate their ids.
+func (w *world) readIDs(homes []*home) {
+	stored := w.get(w.street, "/staff/properties?page_size=200&estate_id="+homes[0].estate.id).by("items", "label")
+	for _, h := range homes {
 		h.id = stored[h.label()].text("id")
 	}
 }
@@ -63,9 +68,10 @@ func (e *estate) findOddity(kind string) *oddity {
 	return nil
 }
 
-func (w *world) importHomes(homes []*home) {
+func (w *world) importHomes(homes []*home) answer {
 	imported := w.upload(w.street, "/staff/roster-imports?accept_valid=true", "list.csv", writeList(homes))
 	w.require(imported.isOK(), "%s", imported)
+	return imported
 }
 
 // callTenant imports the newer list of a home whose owner has not been questioned yet.
@@ -83,21 +89,29 @@ func (w *world) callTenant(e *estate) {
 	o.homes[0].owners[0].isQuestioned = true
 }
 
-// answerQuestion answers a question of the roll, or changes an answer. A published vote keeps its roll.
+// answerQuestion answers a question of the roll, or changes an answer.
 func (w *world) answerQuestion(e *estate) {
 	o := prefer(w, filter(e.oddities, func(o *oddity) bool {
 		isFinal := o.question == "is_owner" && o.answer != ""
 		return o.question != "" && !isFinal
 	}), (*oddity).isUndecided)
-	if o == nil {
-		return
+	if o != nil {
+		w.answerQuestionOf(e, o)
 	}
+}
+
+// answerQuestionOf: an answer is a change of the register like any other.
+func (w *world) answerQuestionOf(e *estate, o *oddity) {
 	o.answer = []string{"yes", "no"}[w.draw(2)]
 	w.must(w.clerk(e), "POST /staff/estates/"+e.id+"/roll-answers",
 		object{"answers": []object{{"kind": o.question, "property_ids": listIDs(o.homes), "yes": o.answer == "yes"}}})
 	if o.question == "is_owner" {
 		o.homes[0].owners[0].isQuestioned = o.answer == "no"
 	}
+	if o.question == "is_owner" && o.answer == "no" {
+		o.findTenant()
+	}
+	w.followRegister(w.clerk(e), e)
 }
 
 // publishDraft: an owners' vote is not published before exactly the model's questions are answered.

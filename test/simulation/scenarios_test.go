@@ -124,9 +124,9 @@ func TestAnAcceptedAnswerForADeadOwnersHomeIsADoubtUnlessATenantGaveIt(t *testin
 				w.apply(p, a)
 				w.checkPoll(p)
 				w.decideRow(p, a, "accept")
-				w.seal(p)
 				open := w.readOpenDoubts(h)
 				w.require(len(open) == doubts, "want %d doubts: %v", doubts, open)
+				w.seal(p)
 			})
 		})
 	}

@@ -32,7 +32,7 @@ func (w *world) followClock() {
 		case len(matters) == 0:
 			w.noteSeal(v)
 			continue
-		case v.isDenied():
+		case v.needsHold():
 			v.isHeld = true
 		default:
 			v.postpone(now)
@@ -44,7 +44,7 @@ func (w *world) followClock() {
 
 // releaseHold hands a vote back to the clock once its last denial is decided.
 func (w *world) releaseHold(v *vote) {
-	if v.isHeld && !v.isDenied() {
+	if v.isHeld && !v.needsHold() {
 		v.isHeld = false
 		v.countUntil = w.app.Now()
 		w.wait(time.Second)
@@ -115,7 +115,7 @@ func (w *world) residentID(a *account) string {
 func (w *world) refuseSeal(v *vote) {
 	matters := v.countMatters()
 	refusal := "result_not_ready"
-	if v.isDenied() {
+	if v.needsHold() {
 		refusal = "denial_open"
 	}
 	closed := w.try(w.street, "POST "+v.path()+"/close", object{"reason": "不等了"})
@@ -162,10 +162,14 @@ func (w *world) finishMatter(v *vote) {
 		w.attachPaper(v)
 	case "paper_unconfirmed":
 		w.checkPaper(v)
+	case "sheets_differ":
+		w.settleSheets(v)
 	case "answers_waiting":
 		w.decideRow(v, pick(w, v.applicants, v.couldCount), w.drawVerb())
 	case "correction_waiting":
 		w.decideCorrection(v)
+	case "owner_questioned":
+		w.answerQuestionOf(v.estate, v.estate.findOddity(calledTenant))
 	default:
 		w.decide(pick(w, listOpenDoubts(v.acts), func(d *doubt) bool { return d.matter() == code }))
 	}
@@ -184,38 +188,4 @@ func (w *world) cancel(v *vote) {
 	for _, a := range v.acts {
 		a.isDenied = false
 	}
-}
-
-// correctRoll decides a waiting correction. If there is none, it enters a sale, which may predate a running vote.
-func (w *world) correctRoll() bool {
-	hasCorrection := func(v *vote) bool { return isRunning(v) && len(v.listWaitingCorrections()) > 0 }
-	if !slices.ContainsFunc(w.votes, hasCorrection) {
-		w.sellByForm()
-	}
-	v := w.pickVote(hasCorrection)
-	if v != nil {
-		w.decideCorrection(v)
-		w.checkVote(v)
-	}
-	return v != nil
-}
-
-// decideCorrection applies a correction, or withdraws it. An outdated one can only be withdrawn.
-func (w *world) decideCorrection(v *vote) {
-	i := w.draw(len(v.listWaitingCorrections()))
-	c := v.listWaitingCorrections()[i]
-	listed := slices.DeleteFunc(w.get(w.street, v.path()+"/roll-corrections").list("items"),
-		func(o object) bool { return o.text("status") != "proposed" })
-	request := "POST " + v.path() + "/roll-corrections/" + listed[i].text("id")
-	c.isDecided = true
-	refusal := refuseIf(c.isOutdated(v), "correction_outdated")
-	if w.draw(4) == 0 || !w.expect(refusal, w.try(w.impartial, request+"/apply", nil)) {
-		w.must(w.street, request+"/refuse", object{"reason": "不更正了"})
-		return
-	}
-	if c.line.standing() != nil {
-		w.reach("a correction removes the former owner's ballot")
-	}
-	v.applyCorrection(c, w.app.Now())
-	v.roll[c.home].voter = w.readVoters(v)[c.home.id].text("voter_id")
 }

@@ -2,7 +2,6 @@ package simulation
 
 import (
 	"maps"
-	"slices"
 	"time"
 )
 
@@ -29,7 +28,9 @@ type counting struct {
 	noneCame    bool // 没有纸质的 stands
 	receipts    []*receiptLine
 	writtenOff  int
-	corrections []*correction
+	corrections []*correction // those that wait
+	refused     map[*home]refusals
+	endings     int // proposed deaths and unbindings that concern a counted ballot
 	acts        []*act
 }
 
@@ -38,16 +39,6 @@ type receiptLine struct {
 	id     string
 	sheets int
 	from   time.Time // its papers are typed after this: when it was logged, or else at the close
-}
-
-// correction proposes to give a line of the roll the owners and the area that its home has.
-type correction struct {
-	home      *home
-	line      *rollLine
-	owners    []*person
-	area      int
-	isDecided bool
-	appliedAt time.Time
 }
 
 func isRunning(v *vote) bool { return v.sealed == 0 }
@@ -64,15 +55,9 @@ func (v *vote) listTyped() []*act {
 	})
 }
 
-// countTypedAfter counts a head once, however many papers it has.
+// countTypedAfter counts each sheet, also a home's further ones.
 func (v *vote) countTypedAfter(from time.Time) int {
-	heads := map[*rollLine]bool{}
-	for _, paper := range v.listTyped() {
-		if paper.at.After(from) {
-			heads[paper.line] = true
-		}
-	}
-	return len(heads)
+	return len(filter(v.listTyped(), func(paper *act) bool { return paper.at.After(from) }))
 }
 
 // countUnentered returns how many logged papers are neither typed nor written off. What was typed before a box was
@@ -96,11 +81,8 @@ func (v *vote) hasRoom(r *receiptLine) bool {
 	return len(filter(v.listTyped(), func(paper *act) bool { return paper.receipt == r })) < r.sheets
 }
 
-// wasWrittenOff reports whether a further head's paper could only be one of those that were written off.
-func (v *vote) wasWrittenOff(l *rollLine) bool {
-	hasPaper := slices.ContainsFunc(v.listTyped(), func(paper *act) bool { return paper.line == l })
-	return v.writtenOff > 0 && v.countUnentered() == 0 && !hasPaper
-}
+// isRestWrittenOff reports whether a further paper could only be one of those that were written off.
+func (v *vote) isRestWrittenOff() bool { return v.writtenOff > 0 && v.countUnentered() == 0 }
 
 func (v *vote) listPending() []*act {
 	return filter(v.acts, func(a *act) bool { return a.line != nil && a.line.pending == a })
@@ -109,39 +91,7 @@ func (v *vote) listPending() []*act {
 // isLateForReceipts: waiting for its seal does not lengthen an owners' vote.
 func (v *vote) isLateForReceipts(now time.Time) bool { return !v.isPoll() && now.After(v.firstEnd) }
 
-func (v *vote) listWaitingCorrections() []*correction {
-	return filter(v.corrections, func(c *correction) bool { return !c.isDecided })
-}
-
-func (v *vote) proposeCorrection(h *home) {
-	v.corrections = append(v.corrections, &correction{home: h, line: v.roll[h], owners: h.owners, area: h.area})
-}
-
-// followRevert proposes to correct the roll again, if it has followed a sale that is now taken back.
-func (v *vote) followRevert(h *home, soldAt time.Time) {
-	hasFollowed := slices.ContainsFunc(v.corrections, func(c *correction) bool {
-		return c.home == h && c.appliedAt.After(soldAt)
-	})
-	if hasFollowed {
-		v.proposeCorrection(h)
-	}
-}
-
-// isOutdated reports whether the home or its line has changed since the proposal.
-func (c *correction) isOutdated(v *vote) bool {
-	h := c.home
-	return h.retired || v.roll[h] != c.line || h.area != c.area || !slices.Equal(h.owners, c.owners)
-}
-
-// applyCorrection gives the home a new line. The ballots of the old one no longer count.
-func (v *vote) applyCorrection(c *correction, now time.Time) {
-	c.appliedAt = now
-	c.line.pending = nil
-	endActs(filter(v.acts, func(a *act) bool { return a.line == c.line }))
-	v.roll[c.home] = &rollLine{owners: c.owners, area: c.area}
-}
-
-// matter returns the code under which a doubt keeps an owners' vote from its seal.
+// matter returns the code under which a doubt keeps a vote from its seal.
 func (d *doubt) matter() string {
 	switch {
 	case d.cause == "denied":
@@ -157,7 +107,9 @@ func (v *vote) countMatters() map[string]int {
 	matters := map[string]int{
 		"papers_unentered":   v.countUnentered(),
 		"answers_waiting":    len(filter(v.applicants, v.couldCount)),
-		"correction_waiting": len(v.listWaitingCorrections()),
+		"correction_waiting": len(v.corrections),
+		"sheets_differ":      len(filter(v.listLines(), (*rollLine).hasDifferingSheets)),
+		"ending_waiting":     v.endings,
 	}
 	if v.isPrinted && !v.noneCame && len(v.receipts)+len(v.listTyped()) == 0 {
 		matters["papers_untyped"] = 1
@@ -169,16 +121,24 @@ func (v *vote) countMatters() map[string]int {
 			matters["paper_unconfirmed"]++
 		}
 	}
-	if !v.isPoll() {
-		for _, d := range listOpenDoubts(v.acts) {
-			matters[d.matter()]++
-		}
+	for _, d := range listOpenDoubts(v.acts) {
+		matters[d.matter()]++
+	}
+	if v.awaitsAnswerOnOwner() {
+		matters["owner_questioned"] = 1
 	}
 	maps.DeleteFunc(matters, func(_ string, count int) bool { return count == 0 })
 	return matters
 }
 
-func (v *vote) isDenied() bool { return v.countMatters()["denial_open"] > 0 }
+// awaitsAnswerOnOwner reports whether an owners' vote counts the ballot of somebody who may be a tenant.
+func (v *vote) awaitsAnswerOnOwner() bool {
+	o := v.estate.findOddity(calledTenant)
+	return !v.isPoll() && o != nil && o.isUndecided() && v.roll[o.homes[0]].standing() != nil
+}
+
+// needsHold reports whether an owners' vote has an open denial. A poll only waits for it.
+func (v *vote) needsHold() bool { return !v.isPoll() && v.countMatters()["denial_open"] > 0 }
 
 // close ends the voting. What was said before then of papers that did not come has lapsed.
 func (v *vote) close() {

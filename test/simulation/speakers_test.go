@@ -15,8 +15,11 @@ type typedNumber struct {
 // enterProxy registers a power of attorney on paper, for one vote or for all. A present or former owner has signed it,
 // by preference one who is not on the roll. The agent then tries to cast.
 func (w *world) enterProxy(v *vote) {
-	w.focus = prefer(w, w.homes, func(h *home) bool { return len(h.formerOwners) > 0 })
-	h := w.focus
+	h := prefer(w, filter(w.homes, v.hasLiving), func(h *home) bool { return len(h.formerOwners) > 0 })
+	if h == nil {
+		return
+	}
+	w.focus = h
 	signers := filter(h.listEverOwners(), func(p *person) bool { return !p.dead && !p.neverOwned })
 	signer := prefer(w, signers, func(p *person) bool { return !v.roll[h].belongsTo(p) })
 	if signer == nil {
@@ -85,7 +88,7 @@ func (w *world) typeWrongNumber(v *vote) {
 // takeNumberBack ends, within the typist's day, the binding that a wrong number made. Its ballots become doubts.
 func (w *world) takeNumberBack(v *vote) {
 	h := pick(w, w.homes, func(h *home) bool {
-		return h.typed != nil && h.typed.account.isVerified() && w.app.Now().Sub(h.typed.at) < day
+		return h.isLiving() && h.typed != nil && h.typed.account.isVerified() && w.app.Now().Sub(h.typed.at) < day
 	})
 	if h == nil {
 		return
@@ -97,7 +100,7 @@ func (w *world) takeNumberBack(v *vote) {
 	a.person.phone = h.typed.former
 	a.ended = true
 	a.isImpostor = true
-	if b := v.roll[h].standing(); isOpen(v) && b != nil && b.by == a {
+	if isOpen(v) && slices.ContainsFunc(v.listCounted(), func(b *act) bool { return b.by == a }) {
 		w.refuseCasting(a, v)
 		w.reach("an account whose number is taken back cannot cast again")
 	}
@@ -124,7 +127,7 @@ func (w *world) verifyByNumber(v *vote) {
 
 // pickUnanswered returns a home without an answer that its owner on the roll still owns, or nil.
 func (w *world) pickUnanswered(v *vote) *home {
-	return pick(w, w.homes, func(h *home) bool {
+	return pick(w, filter(w.homes, v.hasLiving), func(h *home) bool {
 		line := v.roll[h]
 		return !line.hasAnswer() && !line.isVoided && isAlive(h.owners[0]) && line.belongsTo(h.owners[0])
 	})
@@ -153,7 +156,7 @@ func (w *world) answerAndSignOtherwise(v *vote) {
 	}
 	a := w.applyAsOwner(v, h, h.owners[0])
 	w.wait(time.Second)
-	w.enterPaper(v, h, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], w.today())
+	w.enterPaper(v, h, opposites[a.choice], w.today())
 }
 
 // sellAndAnswer sells a home, for which both its seller and its buyer then leave a waiting answer.

@@ -28,6 +28,8 @@ func (c *coverage) listUnmetCases() []string {
 	return slices.DeleteFunc(slices.Clone(answerCases), func(name string) bool { return c.answered[name] > 0 })
 }
 
+var opposites = map[string]string{"agree": "oppose", "oppose": "agree"}
+
 func (w *world) meet(p *vote, event string) { w.answered[p.phase+": "+event]++ }
 func (w *world) drawChoice() string         { return []string{"agree", "agree", "oppose"}[w.draw(3)] }
 
@@ -142,7 +144,10 @@ func (w *world) playMoves(p *vote, n int, moves ...func(*vote)) {
 
 // arrive has a tenant, a stranger, or an owner of today or of the roll ask for a home without any proof, and answer.
 func (w *world) arrive(p *vote) {
-	h := pick(w, w.livingHomes(p.estate), (*home).isLiving)
+	h := pick(w, w.homes, p.hasLiving)
+	if h == nil {
+		return
+	}
 	owners := slices.Concat(h.owners, p.roll[h].owners)
 	a := &applicant{account: &account{home: h, role: "owner"}, hasNumber: w.draw(2) == 0}
 	if kind := w.draw(6); kind == 0 {
@@ -195,7 +200,7 @@ func (w *world) changeAnswer(p *vote) {
 		w.meet(p, "new request")
 		w.checkPoll(p)
 	}
-	w.sendAnswer(p, a, map[string]string{"agree": "oppose", "oppose": "agree"}[a.choice], "changed")
+	w.sendAnswer(p, a, opposites[a.choice], "changed")
 }
 
 func (w *world) decideAnswer(p *vote) {

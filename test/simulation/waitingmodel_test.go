@@ -40,6 +40,13 @@ func (a *applicant) isOverridden() bool {
 	return a.paper != nil && (a.paper.isOut || a.paper.isGone || a.paper.isOverwritten())
 }
 
+// hasApplicant reports whether somebody unverified has answered a running poll for a home.
+func (h *home) hasApplicant() bool {
+	return slices.ContainsFunc(filter(h.estate.votes, isRunning), func(v *vote) bool {
+		return slices.ContainsFunc(v.applicants, func(a *applicant) bool { return a.home == h })
+	})
+}
+
 // takesAnswers reports whether a vote with a door list takes waiting answers.
 func (v *vote) takesAnswers() bool { return v.isPoll() && !v.needsCheck }
 

@@ -194,6 +194,7 @@ func (w *world) revert(e *ending) bool {
 	}
 	w.confirmIfAsked(w.street, e.id, w.must(w.street, request, body))
 	e.undo()
+	w.followRegister(w.street, e.home.estate)
 	return true
 }
 
