@@ -262,14 +262,28 @@ func (s *Service) deriveDoubts(db *gorm.DB, estateIDs []string, titles registry.
 		acts = append(acts, some...)
 	}
 	decided := listDecidedActs(stored)
+	versions := slicex.GroupBy(acts, sheetKeyOf)
 	var all []*Doubt
 	for _, act := range acts {
 		d := checkAct(titles.Of(act.PropertyID), &act, ofBuyers[act.PropertyID][act.ID])
-		if d != nil && !decided[keyOf(&act)] && !decided[keyOf(&act)+d.Why] {
+		if d == nil || decided[keyOf(&act)] {
+			continue
+		}
+		stands := func(version model.Act) bool { return decided[keyOf(&version)+d.Why] }
+		if !slices.ContainsFunc(versions[sheetKeyOf(act)], stands) {
 			all = addActToDoubts(all, *d, act)
 		}
 	}
 	return all, nil
+}
+
+// sheetKeyOf is like keyOf, but equal for the versions of one signed ballot paper. A paper gets a new version when it
+// is attached to a receipt line, and a ruling on who signed it still holds then.
+func sheetKeyOf(a model.Act) string {
+	if a.Kind == model.ActBallot && a.EnteredBy != "" && !a.IsAccepted {
+		a.ID = fmt.Sprint("sheet ", a.SheetNumber)
+	}
+	return keyOf(&a)
 }
 
 // listDecidedActs returns a set with one key for each disputed ballot, signature or other act (待核实) on which staff have

@@ -149,3 +149,22 @@ func TestAnAcceptedAnswerThatAPhoneReplacedIsNotOverriddenByTheOwnersAnswer(t *t
 		w.seal(p)
 	})
 }
+
+func TestAPaperThatStandsIsNoDoubtAgainWhenItGetsItsReceiptLine(t *testing.T) {
+	play(t, func(w *world) {
+		h := pick(w, w.homes, func(h *home) bool { return h.onPlan && len(h.owners) == 1 })
+		w.focus = h
+		w.recordDeathOf(h, h.owners[0])
+		w.wait(day)
+		p := w.openPoll(h.estate)
+		w.wait(pollPhase)
+		w.followClock()
+		w.enterPaper(p, h, "agree", w.today())
+		w.decideAs(listOpenDoubts(p.acts)[0], "stands")
+
+		w.attachPaper(p)
+		open := w.readOpenDoubts(h)
+		w.require(len(open) == 0, "the street has ruled on this paper: %v", open)
+		w.seal(p)
+	})
+}
