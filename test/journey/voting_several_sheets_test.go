@@ -177,11 +177,12 @@ func TestDifferingSheetsHoldTheSealUntilTheOwnerOrAColleagueDecides(t *testing.T
 		w.wantMessage(owner, "ballot_conflict", "交来的几张纸不一样")
 		w.Get(w.second, staffAPI+"todo").Has(`"conflicts"`)
 		w.Get(w.clerk, staffMotion(b.motion)+"/voters?status=conflict").Has(`"sheets_differ":true`, `"own_conflict":true`)
-		w.Get(w.second, staffAPI+b.path).Want(200).Lacks(`"choice"`)
+		w.Get(w.second, staffAPI+b.path).Want(200).Has(`"choice":"agree"`, `"choice":"oppose"`)
 		b.decide(w.clerk, second).Code(403, "own_entry")
 		b.decide(w.second, fields{"stands": "paper"}).Code(422, "invalid_request")
 		b.decide(w.second, second).Want(200)
 		b.decide(w.second, second).Code(409, "no_conflict")
+		w.Get(w.second, staffAPI+b.path).Want(200).Lacks(`"choice"`)
 		b.wantSheets("1 owner set_aside, 2 owner counted")
 		b.wantSealed("0 1 0", "对照原件确认先后的：共1套，以在后的一份计票")
 

@@ -190,7 +190,7 @@ type EnteredSheet struct {
 	EnteredAt     time.Time           `json:"entered_at"`
 	Relation      model.Relation      `json:"relation" enum:"owner,tenant,family,agent" doc:"the signer's relation to the home"`
 	Staff         api.StaffName       `json:"staff" doc:"the staff member who entered the paper ballot"`
-	Own           bool                `json:"own" doc:"true if the caller entered the paper ballot; choice, items, invalid_reason, options, marks and answers are returned only then"`
+	Own           bool                `json:"own" doc:"true if the caller entered the paper ballot; choice, items, invalid_reason, options, marks and answers are returned only then, and to checkers while the sheet differs from another"`
 	Choice        vote.Choice         `json:"choice,omitempty" enum:"@choice"`
 	Items         []string            `json:"items,omitempty"`
 	InvalidReason model.InvalidReason `json:"invalid_reason,omitempty" enum:"@invalid_reason"`

@@ -175,8 +175,8 @@ func compareInvalid(a, b Entry) int {
 	return cmp.Or(compareRanks(a, b), cmp.Compare(a.Reason, b.Reason))
 }
 
-// findConflictWithPhone returns the latest sheet of the highest rank that differs from the counted phone ballot. Between
-// an owner and a tenant or relative there is no conflict, because the owner prevails.
+// findConflictWithPhone returns the latest sheet of the highest rank that differs from the counted phone ballot.
+// Between an owner and a tenant or relative there is no conflict, because the owner prevails.
 func (l Ledger) findConflictWithPhone() (conflicting Entry) {
 	for _, paper := range listRivals(slicex.Map(l.sheets, Sheet.newest)) {
 		if paper.NonOwner == l.phone.NonOwner && !paper.saysSame(l.phone) && !l.Sheet(paper.Sheet).isOverruled {

@@ -30,7 +30,7 @@ const ballotWitnesses vault.Field = "ballot.witnesses"
 // ConflictChoice says which of a voter's conflicting ballots counts.
 type ConflictChoice string
 
-// The ways to resolve a conflict. NeitherStands is a clerk's finding that none of the differing sheets is the later one.
+// The ways to resolve a conflict. NeitherStands is a clerk's finding that no differing sheet is the later one.
 const (
 	PaperStands ConflictChoice = "paper"
 	PhoneStands ConflictChoice = "phone"
@@ -57,8 +57,8 @@ func (s *Service) ResolveConflictOnPhone(ctx context.Context, caller model.Calle
 }
 
 // ResolveConflictInPerson records an owner's decision, made before two named witnesses (当面确认), on which of the
-// conflicting ballots counts. While the paper ballot awaits its second check (复核), the clerk who entered that ballot may
-// not record the decision.
+// conflicting ballots counts. While the paper ballot awaits its second check (复核), the clerk who entered that ballot
+// may not record the decision.
 //
 // Without witnesses, it records the caller's own finding from the differing sheets: which is the later, or that none
 // is. The clerk who entered the last of them may not make that finding.
@@ -159,7 +159,8 @@ func (o conflictDecision) decideSheets(row *model.RollVoter, versions []model.Ba
 			return b, err
 		}
 	}
-	chosen := slices.IndexFunc(differing, func(e vote.Entry) bool { return versions[e.Version-1].Sheet() == o.which.Sheet })
+	isChosen := func(e vote.Entry) bool { return versions[e.Version-1].Sheet() == o.which.Sheet }
+	chosen := slices.IndexFunc(differing, isChosen)
 	switch {
 	case o.which.Stands == NeitherStands && !o.isOwners:
 		b = newDecisionOn(last, row, now)

@@ -33,7 +33,7 @@ const (
 )
 
 // EnteredPaper is a paper ballot with its status. The paper's choice is included only for the clerk who
-// entered it. A phone ballot's choice is never included.
+// entered it, and for checkers while it differs from another sheet. A phone ballot's choice is never included.
 type EnteredPaper struct {
 	model.Ballot
 	State PaperState
@@ -42,7 +42,7 @@ type EnteredPaper struct {
 	Scans []string // The scans' file ids; set only for the clerk who entered the paper and for checkers.
 
 	Agent   *Proxy          // The power of attorney that came with the paper, with the agent's name masked.
-	Answers opinion.Answers // The answers to the questionnaire; set only for the clerk who entered the paper.
+	Answers opinion.Answers // The answers to the questionnaire; included with the choice.
 }
 
 // PaperOf returns the latest paper ballot entered for a voter, or fault.ErrNotFound if there is none. It also returns
@@ -87,9 +87,10 @@ func (f voterFile) findLastEntered() *model.Ballot {
 
 func (s *Service) describeEntered(db *gorm.DB, caller model.Caller, file voterFile,
 	b *model.Ballot) (_ *EnteredPaper, err error) {
+	ledger := replayVersions(file.versions)
 	isOwn := b.StaffID == caller.ID && b.Proof != model.ProofAccepted
 	p := &EnteredPaper{Ballot: *b, Own: isOwn, State: stateOfPaper(b, file.row, file.versions),
-		Waits: waitsOf(b, replayVersions(file.versions))}
+		Waits: waitsOf(b, ledger)}
 	mayCheck := caller.Role.May(model.CheckPaper) && file.showsScans(caller, b)
 	if isOwn || mayCheck {
 		if p.Scans, err = scanIDs(db, b); err != nil {
@@ -102,7 +103,9 @@ func (s *Service) describeEntered(db *gorm.DB, caller model.Caller, file voterFi
 	if p.Agent != nil {
 		p.Agent.Agent = roster.MaskName(roster.Person, p.Agent.Agent)
 	}
-	if !isOwn {
+	differs := slices.ContainsFunc(ledger.DifferingSheets(), func(e vote.Entry) bool { return e.Version == b.Version })
+	mustTellApart := mayCheck && differs
+	if !isOwn && !mustTellApart {
 		p.Choice, p.Items, p.Marks, p.InvalidReason = "", nil, nil, ""
 		return p, nil
 	}
@@ -135,7 +138,7 @@ func stateOfPaper(b *model.Ballot, row *model.RollVoter, versions []model.Ballot
 	return PaperReplaced
 }
 
-// isInConflict reports whether a paper ballot differs from the phone ballot or from another sheet, and awaits a decision.
+// isInConflict reports whether a paper ballot has an open conflict with the phone ballot or with another sheet.
 func isInConflict(b *model.Ballot, ledger vote.Ledger) bool {
 	return slices.ContainsFunc(append(ledger.DifferingSheets(), ledger.OpenConflict()),
 		func(e vote.Entry) bool { return e.Version == b.Version })

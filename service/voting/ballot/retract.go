@@ -18,9 +18,9 @@ import (
 var ErrNothingToRetract = fault.New(fault.Conflict, "nothing_to_retract", "没有可以撤回的录入")
 
 // RetractPaper retracts, with a reason, a paper ballot that was entered for the wrong voter (录错撤回). The ballot that it
-// replaced counts again, unless that one was ruled invalid. sheet names the voter's sheet from 1, or is 0 for the last; its
-// newest version is retracted. If the motion requires a second check, the clerk who entered the paper may not retract
-// it.
+// replaced counts again, unless that one was ruled invalid. It retracts the newest version of the given sheet, which
+// counts from 1, or is 0 for the last. If the motion requires a second check, the clerk who entered the paper may not
+// retract it.
 //
 // Its errors include ErrNothingToRetract, ErrOwnEntry, ErrBallotDisputed, ErrBallotSettled, and ErrNotOpen after
 // counting has ended.

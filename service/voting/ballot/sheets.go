@@ -63,8 +63,8 @@ func findCorrected(p Paper, sheets []*model.Ballot) (*model.Ballot, error) {
 	return sheet, nil
 }
 
-// completeCorrection lets p keep the agent of the sheet that it corrects, unless it names one. If p names that sheet, it
-// also keeps the printed code, to which the scans belong. corrected is nil if p is no correction.
+// completeCorrection lets p keep the agent of the sheet that it corrects, unless it names one. If p names that sheet,
+// it also keeps the printed code, to which the scans belong. corrected is nil if p is no correction.
 func (s *Service) completeCorrection(p *Paper, corrected *model.Ballot) (err error) {
 	if corrected == nil {
 		return nil

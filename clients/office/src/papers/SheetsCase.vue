@@ -10,6 +10,7 @@ import ModalDialog from '../parts/ModalDialog.vue'
 import { readNames } from '../parts/nameList'
 import NamesInput from '../parts/NamesInput.vue'
 import { dayAndTime } from '../words'
+import { differenceInWords, type Said } from './marks'
 import ScanView from './ScanView.vue'
 import { describeSheet, type TypedSheet } from './sheets'
 
@@ -23,9 +24,14 @@ const witnesses = ref('')
 const isNeitherAsked = ref(false)
 const shown = ref<TypedSheet>()
 
-const sheets = useQuery(async (): Promise<TypedSheet[]> => {
-  const typed = await want(api.GET('/api/v1/staff/motions/{id}/ballots/{voter_id}', { params: { path } }))
-  return typed.sheets.filter((sheet) => sheet.state === 'conflict')
+const sheets = useQuery(async (): Promise<(TypedSheet & { says: string })[]> => {
+  const line = await want(api.GET('/api/v1/staff/motions/{id}/voters/{voter_id}/paper', { params: { path } }))
+  const differing = (line.sheets ?? []).filter((sheet) => sheet.state === 'conflict')
+  const read = differing.map((sheet): Said => ({ ...sheet, choice: sheet.choice ?? '' }))
+  return differing.map((sheet, i) => {
+    const differences = read.map((other) => differenceInWords(read[i]!, other, line))
+    return { ...sheet, says: differences.find(Boolean) ?? '' }
+  })
 })
 
 async function send(body: { stands: 'paper' | 'neither'; sheet?: number; witnesses?: string[] }): Promise<void> {
@@ -52,7 +58,8 @@ function loadScan(fileId: string): Promise<unknown> {
     <LoadState :data="sheets.data.value" :failed="sheets.failed.value" @again="sheets.refresh">
       <p v-for="sheet in sheets.data.value" :key="sheet.sheet" class="line">
         <span>
-          第 {{ sheet.sheet }} 张：{{ describeSheet(sheet) }}
+          第 {{ sheet.sheet }} 张：{{ describeSheet(sheet) }}，<b>{{ sheet.says }}</b
+          >{{ ' ' }}
           <small class="soft">{{ sheet.staff.name }} {{ dayAndTime(sheet.entered_at) }} 录入</small>
         </span>
         <button v-if="sheet.scan_file_ids?.length" class="link" @click="shown = sheet">看照片</button>

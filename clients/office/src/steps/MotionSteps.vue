@@ -7,6 +7,7 @@ import { session } from '../api/session'
 import MotionTurnout from '../motions/MotionTurnout.vue'
 import type { Tally } from '../motions/tally'
 import { isUnloggedAndUnchecked, loadReceipts } from '../papers/receipts'
+import { countHomesOnPaper } from '../papers/sheets'
 import LoadState from '../parts/LoadState.vue'
 import HomeNames from '../seal/HomeNames.vue'
 import { countMatter, findMatter } from '../seal/matters'
@@ -83,7 +84,7 @@ const notes = computed(() => {
   const inSteps: string[] = props.motion.open_matters?.map((matter) => matter.code) ?? []
   return warnings.value.filter(({ code }) => !SHOWN_ELSEWHERE.includes(code) && !inSteps.includes(code))
 })
-const onPaper = computed(() => papers.value.filter((paper) => paper.state === 'counted' && !paper.accepted).length)
+const onPaper = computed(() => countHomesOnPaper(papers.value))
 const may = (deed: Motion['allowed'][number]): boolean => props.motion.allowed.includes(deed)
 const mayServe = computed(() => !!work.data.value?.service?.may_record && work.data.value.service.unserved.heads > 0)
 const mayCheck = computed(() => findMatter(props.motion, 'paper_unconfirmed')?.own === false)
