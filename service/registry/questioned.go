@@ -20,7 +20,8 @@ var ErrOwnerQuestioned = fault.New(fault.Conflict, "owner_questioned",
 // IsQuestioned is the SQL condition that a list calls the owner o a tenant or relative, and no clerk has confirmed her.
 const IsQuestioned = "EXISTS (SELECT 1 FROM questioned_owners q WHERE q.owner_id = o.id AND q.is_confirmed = 0)"
 
-// IsFormerTenant is the SQL condition that a former owner t (see OwnerLinks) was removed while a list called her a tenant.
+// IsFormerTenant is the SQL condition that a former owner t (see OwnerLinks) was removed while a list called her
+// a tenant.
 const IsFormerTenant = `(t.former = 1 AND EXISTS (
 SELECT 1 FROM questioned_owners q WHERE q.owner_id = t.owner_id AND q.is_confirmed = 0))`
 

@@ -183,6 +183,33 @@ func TestWhatDidNotHoldOnTheDayOfPublicationChangesNoRoll(t *testing.T) {
 	})
 }
 
+func TestALaterSaleByTheDeveloperLeavesItsHomesOneHead(t *testing.T) {
+	eachWithNames(t, []string{"", "", "吴试明"}, func(t *testing.T, w *households) {
+		for home := range 2 {
+			w.Do("PATCH", w.clerk, staffHomes+w.home(home), object{"tenure": "developer_unsold", "reason": "未售"}).Want(200)
+		}
+		vote := w.publishKind("ordinary")
+		w.transfer(0, "", "戊")
+		w.wantProposals(vote)
+		w.setArea(w.clerk, 0, 75)
+		w.applyProposals(vote, "area")
+		w.wantRollCount(vote, "0 of 2, 0 of 215")
+	})
+}
+
+func TestTheRollGetsTheBuyerOfBeforeThePublicationAndNotHerBuyer(t *testing.T) {
+	eachWithNames(t, nineNames[:3], func(t *testing.T, w *households) {
+		vote := w.publishKind("ordinary")
+		w.sellDaysAgo(0, 30)
+		first, _ := w.claim("first", 0, "戊", "document", "verified")
+		w.transfer(0, "", "己")
+		second, _ := w.claim("second", 0, "己", "document", "verified")
+		w.applyProposals(vote, "move owners")
+		w.cast(second, vote, 0, "oppose").Want(403)
+		w.cast(first, vote, 0, "agree").Want(200)
+	})
+}
+
 func TestUndoingAChangeWithdrawsItsProposal(t *testing.T) {
 	eachWithNames(t, nineNames[:6], func(t *testing.T, w *households) {
 		vote := w.publishKind("ordinary")
@@ -232,6 +259,10 @@ func TestARefusedDifferenceIsPrintedAndNotProposedAgain(t *testing.T) {
 		w.applyProposals(vote, "move owners", "area")
 		w.wantRollCount(vote, "0 of 3, 0 of 211")
 		w.closeAndVerify(vote, "未予更正", "与不动产登记簿不符", "1栋1单元102：补入名册")
+		w.exec("UPDATE roll_corrections SET differences = NULL WHERE status = 'refused'")
+		if text := printedWords(t, w.Get(w.clerk, staffMotion(vote)+"/result.pdf")); !strings.Contains(text, "改动") {
+			t.Errorf("the result does not notice that its refusals are hidden: %s", text)
+		}
 	})
 }
 

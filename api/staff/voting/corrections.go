@@ -21,7 +21,8 @@ func (h *handlers) registerCorrections(a *api.API) {
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/apply", tag,
 		"apply a roll correction that somebody else proposed", model.ConductMotions)), h.applyCorrection)
 	api.Handle(a, h.onCorrection(staff.PostRoute("/motions/{id}/roll-corrections/{correction_id}/refuse", tag,
-		"refuse a roll correction with a reason that the result prints, or withdraw one proposed by hand", model.ConductMotions)), h.refuseCorrection)
+		"refuse a roll correction with a reason that the result prints, or withdraw one proposed by hand",
+		model.ConductMotions)), h.refuseCorrection)
 	api.Handle(a, h.onCorrection(staff.GetRoute("/motions/{id}/roll-corrections/{correction_id}/files/{file_id}", tag,
 		"a file attached to a roll correction", model.ConductMotions)), h.correctionPaper)
 }

@@ -58,8 +58,9 @@ func (s *estateImport) listHome(kind, id, label string, stored, listed registry.
 // a sale or an inheritance. It returns nil if no owner is removed, or if the list calls her a tenant.
 func (s *estateImport) describeSale(homeID string, stored, listed registry.HomeState) []string {
 	sellers := registry.RemovedOwners(stored, listed)
+	isOfHome := func(n NonOwner) bool { return n.PropertyID == homeID }
 	switch {
-	case len(sellers) == 0, slices.ContainsFunc(s.report.NonOwners, func(n NonOwner) bool { return n.PropertyID == homeID }):
+	case len(sellers) == 0, slices.ContainsFunc(s.report.NonOwners, isOfHome):
 		return nil
 	case slices.ContainsFunc(sellers, func(id string) bool { return s.dead[id] == "" }):
 		return []string{registry.SaleSummary}

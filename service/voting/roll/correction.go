@@ -307,7 +307,8 @@ func (s *Service) reviewProposals(db *gorm.DB, motionID string, rows []model.Rol
 // their refusals are left out.
 func RefusedIn(db *gorm.DB, motionID string) ([]model.RollCorrection, error) {
 	all, err := readCorrections(db, motionID)
-	return slicex.Filter(all, func(c model.RollCorrection) bool { return c.IsRefusedByOther() && c.Differences != nil }), err
+	isPrinted := func(c model.RollCorrection) bool { return c.IsRefusedByOther() && c.Differences != nil }
+	return slicex.Filter(all, isPrinted), err
 }
 
 const appliedOfMotion = "SELECT * FROM roll_corrections WHERE motion_id = ? AND status = 'applied' ORDER BY number"

@@ -219,15 +219,17 @@ func (s *Service) backfillProposals(ctx context.Context, tx *gorm.DB, motionID s
 	if err != nil {
 		return err
 	}
+	isMove := func(d model.RollDifference) bool { return d.Kind == model.ChangeMove }
 	subjectOf := func(homeID string) string { // homes that are regrouped belong in one proposal
-		if slices.ContainsFunc(c.differences[homeID], func(d model.RollDifference) bool {
-			return d.Kind == model.ChangeMove
-		}) {
+		if slices.ContainsFunc(c.differences[homeID], isMove) {
 			return string(model.ChangeMove)
 		}
 		return homeID
 	}
-	authors := slicex.ToMap(edits, func(e registry.HomeEdit) (string, string) { return subjectOf(e.PropertyID), e.StaffID })
+	authors := map[string]string{}
+	for _, edit := range edits {
+		authors[subjectOf(edit.PropertyID)] = edit.StaffID
+	}
 	byAuthor := slicex.GroupBy(homes, func(id string) string { return authors[subjectOf(id)] })
 	for _, authorID := range slices.Sorted(maps.Keys(byAuthor)) {
 		if _, err := s.proposeDifferences(ctx, tx, identity.Console, c, byAuthor[authorID], authorID); err != nil {

@@ -66,7 +66,8 @@ func ListLateHomes(db *gorm.DB, m *model.Motion, applied []model.RollCorrection)
 	if len(ids) == 0 {
 		return nil, nil
 	}
-	const query = `SELECT h.label FROM roll_properties h JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
+	const query = `SELECT h.label FROM roll_properties h
+JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
 WHERE h.motion_id = ? AND h.property_id IN ? AND v.choice IN ('', 'invalid') ORDER BY h.position`
 	return store.All[string](db, "the homes that joined motion "+m.ID+" late", query, m.VoteID(), ids)
 }
