@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { fill, inDays, inspect, makeEstate, PICTURE } from './tasks.mjs'
+import { fill, inDays, inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 
@@ -65,7 +65,7 @@ test('a running vote and a lift plan point out what has changed', async () => {
   const duplicate = { 事由: '重复登记', 理由: '登记了两次' }
   await record('street', '/homes/' + homes[1].id, '注销房屋', duplicate, '提交复核', 'retire')
   await confirm('/homes/' + homes[1].id)
-  const { click, dialog, send } = await at('street', '/homes?estate=' + id)
+  await at('street', '/homes?estate=' + id)
   await choose(page, '更多', '已注销的房屋')
   await page.getByText('已注销', { exact: true }).waitFor()
   await page.getByRole('link', { name: '5栋1单元102' }).click()
