@@ -6,7 +6,7 @@ import { asClerk, bar, bindOwner, clicks, clock, comeToWork, dialog, download, e
 import { importEstates, inspect, openBoard, openOwner, page, press, print } from './clerk.mjs'
 import { readPages, upload, warnings } from './clerk.mjs'
 
-const MOST_CLICKS = 29
+const MOST_CLICKS = 26
 const ROOMS = ['101', '201', '301', '401']
 const GAS = '厨房外面的燃气管漏气'
 
@@ -131,7 +131,7 @@ async function typePapers() {
   }
 }
 
-test('six estates go from asking to the county’s page in at most 29 clicks', async (t) => {
+test('six estates go from asking to the county’s page in at most 26 clicks', async (t) => {
   const estates = await importFinished(NAMES)
   await bindOwner(
     'owner',
