@@ -40,9 +40,9 @@ type Survey struct {
 	// AnonymousYesCounts lets an anonymous survey's answers count as residents' consent to the renewal (改造意愿), which they
 	// normally cannot. It is set for surveys that ended under an old release, which counted such answers.
 	AnonymousYesCounts bool
-	// RateNeedsPhones withholds an anonymous survey's satisfaction rate if it leaves out many phone answers. It is set
-	// for surveys that ended under a release up to 0.8.0, which gave them no rate.
-	RateNeedsPhones bool
+	// EndedUncounted is set for surveys that ended under a release up to 0.8.0, which had no counting. They keep its
+	// rules: late papers on consent only below the quorum, and no rate if many phone answers are left out.
+	EndedUncounted bool
 
 	Reached string     // the last resident notified of the survey so far
 	Told    int        // number of residents notified

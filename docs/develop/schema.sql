@@ -2874,7 +2874,7 @@ CREATE TABLE surveys (
   anonymous_yes_counts BOOLEAN NOT NULL DEFAULT FALSE,
   earlier_papers INT NOT NULL DEFAULT 0,
   has_papers BOOLEAN NOT NULL DEFAULT FALSE,
-  rate_needs_phones BOOLEAN NOT NULL DEFAULT FALSE
+  ended_uncounted BOOLEAN NOT NULL DEFAULT FALSE
 );
 CREATE INDEX surveys_area ON surveys (area_code, created_at);
 CREATE INDEX surveys_audience ON surveys (audience_type, audience_id);

@@ -118,7 +118,7 @@ func anonymousResults(k *storedFigures) *Results {
 		r.Hidden = total.N < opinion.FewestShown
 		r.PhonesLeftOut = k.turnout.CountLeftOut(total.N) > 0
 		r.IsPapersOnly = k.turnout.IsPapersOnly(total.N)
-		r.LacksRate = k.survey.RateNeedsPhones && k.turnout.LacksRate(total.N)
+		r.LacksRate = k.survey.EndedUncounted && k.turnout.LacksRate(total.N)
 		if !r.Hidden {
 			r.Questions = total.Figures()
 		}

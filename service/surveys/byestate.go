@@ -36,7 +36,7 @@ type EstateSurvey struct {
 	GradeConflict string
 	PhonesLeftOut bool // the anonymous survey has phone answers that are too few to count
 	IsPapersOnly  bool // its figures are therefore those of the papers alone
-	LacksPhones   bool // it gives no rate; see model.Survey.RateNeedsPhones
+	LacksPhones   bool // it gives no rate; see model.Survey.EndedUncounted
 	LacksPlaces   bool // the anonymous survey covers several estates, and has no complete figures for each
 }
 
@@ -298,7 +298,7 @@ func (a *askedSurvey) describeEstates() []EstateSurvey {
 			e.IsHidden = t == nil && a.mayHaveAnswered(e)
 			e.PhonesLeftOut = a.turnout.CountLeftOut(counted) > 0
 			e.IsPapersOnly = a.turnout.IsPapersOnly(counted)
-			e.LacksPhones = a.RateNeedsPhones && a.turnout.LacksRate(counted)
+			e.LacksPhones = a.EndedUncounted && a.turnout.LacksRate(counted)
 			e.LacksPlaces = isWide(a.Survey) && a.countPlaced() != counted
 		}
 		if e.LacksPhones || e.LacksPlaces {

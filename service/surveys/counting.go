@@ -56,17 +56,17 @@ func (s *Service) holdForTyping(tx *gorm.DB, v *model.Survey, isLate bool) (*mod
 		return held, nil
 	case isLate:
 		return held, checkLateEntry(held, now)
-	case held.HasResult(now):
+	case held.Anonymous && held.HasResult(now):
 		return nil, ErrNotOpen.WithDetail("问卷已经出结果，不能再录入或撤回")
 	}
 	return nil, ErrNotOpen
 }
 
 // BackfillCounting prepares the surveys of releases that recorded no printing. One that has not ended counts as
-// printed. One that has ended keeps its result: no paper starts its counting, and it gains no satisfaction rate.
+// printed. One that has ended keeps its result and its rules, and no paper starts its counting.
 func (s *Service) BackfillCounting(ctx context.Context) error {
 	const (
-		keepResults = `UPDATE surveys SET closed_at = COALESCE(closed_at, closes_at), rate_needs_phones = anonymous
+		keepResults = `UPDATE surveys SET closed_at = COALESCE(closed_at, closes_at), ended_uncounted = 1
 WHERE motion_id = '' AND stage = 'published' AND has_papers = 0 AND (closed_at IS NOT NULL OR closes_at <= ?)`
 		markPrinted = "UPDATE surveys SET has_papers = 1 WHERE motion_id = '' AND closed_at IS NULL"
 	)

@@ -28,7 +28,7 @@ func FindLateDeadline(v *model.Survey, questions []opinion.Question, now time.Ti
 
 // isConsentClosed reports whether a survey has a consent question and staff have closed it (出结果).
 func isConsentClosed(v *model.Survey, questions []opinion.Question) bool {
-	return v.ClosedAt != nil && markedConsent(questions) >= 0
+	return v.ClosedAt != nil && !v.EndedUncounted && markedConsent(questions) >= 0
 }
 
 // checkLateEntry returns ErrNotOpen unless a survey that is neither open nor being counted takes late papers.
@@ -64,12 +64,43 @@ func (s *Service) admitPaper(tx *gorm.DB, v *model.Survey, isLate bool) (*model.
 
 // checkLatePaper checks a paper that staff enter after a survey has its result (补录). It rejects the paper if the home
 // has a response that the paper does not outrank.
-func (s *Service) checkLatePaper(tx *gorm.DB, paper *model.SurveyResponse) error {
+func (s *Service) checkLatePaper(tx *gorm.DB, v *model.Survey, questions []opinion.Question,
+	paper *model.SurveyResponse) error {
+	if v.EndedUncounted && markedConsent(questions) >= 0 {
+		if err := s.checkBelowQuorum(tx, v, questions, paper.EstateID); err != nil {
+			return err
+		}
+	}
 	earlier, err := s.lockResponse(tx, paper.SurveyID, paper.PartyID)
 	if err != nil || earlier.ID == "" {
 		return err
 	}
 	return checkLateReplacement(earlier, paper)
+}
+
+// checkBelowQuorum returns ErrNotOpen if two thirds of an estate's homes have answered the consent question. In a
+// survey that ended without a counting, that made the verdict final.
+func (s *Service) checkBelowQuorum(tx *gorm.DB, v *model.Survey, questions []opinion.Question, estateID string) error {
+	tally := opinion.NewTally(questions, v.FairlyCounts)
+	err := s.eachResponse(tx, v, false, "", func(r reply) {
+		if r.row.EstateID == estateID {
+			tally.Add(r.answers)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	homes, err := store.Value[int64](tx, "the count of an estate's homes in survey "+v.ID,
+		"SELECT COUNT(*) FROM survey_homes WHERE survey_id = ? AND estate_id = ?", v.ID, estateID)
+	if err != nil {
+		return err
+	}
+	figure := tally.Figure(markedConsent(questions))
+	participating, agree := figure.CountConsent()
+	if hasQuorum, _ := opinion.DecideConsent(homes, participating, agree); hasQuorum {
+		return ErrNotOpen.WithDetail("这个小区已有三分之二的户回答了改造意愿，结论已定，不能再补录")
+	}
+	return nil
 }
 
 // checkLateReplacement returns an error unless the home's earlier response is a tenant's or relative's, and the late

@@ -248,7 +248,7 @@ func (s *Service) saveResponse(tx *gorm.DB, v *model.Survey, row *model.SurveyRe
 		return err
 	}
 	if row.Late && row.Channel == model.SurveyAtDoor && v.HasResult(s.Now()) {
-		if err := s.checkLatePaper(tx, row); err != nil {
+		if err := s.checkLatePaper(tx, v, questions, row); err != nil {
 			return err
 		}
 	}

@@ -35,7 +35,7 @@ type Results struct {
 	Survey    *model.Survey
 	Base      int64               // number of homes in the audience
 	Responses int64               // in an anonymous survey, without phone answers that are too few to count
-	Counted   int64               // number of responses included in the figures; 0 until an anonymous survey has its result
+	Counted   int64               // number of responses in the figures; 0 until an anonymous survey has its result
 	Rate      *opinion.Hundredths // see opinion.ResponseRate
 	Channels  map[string]int64    // number of responses by channel
 	Visits    map[string]int64    // number of homes by the outcome of the latest door visit
@@ -49,7 +49,7 @@ type Results struct {
 	IsRunning     bool // the survey is anonymous and has no result yet
 	PhonesLeftOut bool // the anonymous survey closed with phone answers that are too few to count
 	IsPapersOnly  bool // its figures are therefore those of the papers alone
-	LacksRate     bool // Questions has no satisfaction rates; see model.Survey.RateNeedsPhones
+	LacksRate     bool // Questions has no satisfaction rates; see model.Survey.EndedUncounted
 
 	turnout opinion.Turnout // of an anonymous survey; not for staff
 	entered *opinion.Tally  // tally of the responses that staff entered at the door; nil if there are none

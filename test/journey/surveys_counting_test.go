@@ -233,7 +233,7 @@ func TestAtTheUpgradeRunningSurveysCountAsPrintedAndClosedOnesStay(t *testing.T)
 		r.addPapers(anonymous, 8, "satisfied")
 		r.answerByPhone(anonymous, r.homes[0][:1], "dissatisfied")
 		consent := r.askEstate(1, consentAndRate, false)
-		r.enterForms(consent, 1, "yyyn")
+		r.enterForms(consent, 1, "yyy")
 		r.exec("UPDATE surveys SET has_papers = 0") // as the migration leaves them
 		r.waitAsClerk(untilJustClosed)
 		running := r.askEstate(1, satisfied, true)
@@ -243,6 +243,7 @@ func TestAtTheUpgradeRunningSurveysCountAsPrintedAndClosedOnesStay(t *testing.T)
 
 		r.wantCounting(anonymous, false)
 		r.readWay(0).Has(`"satisfied_percent":null`, "未能计入")
+		r.putPaper(consent, r.homes[1][3], latePaper(object{"c": false})).Want(200) // below the quorum, as before
 		r.wantCounting(consent, false)
 		r.putPaper(consent, r.homes[1][4], latePaper(object{"c": false})).Code(409, "survey_not_open")
 		r.Get(r.clerk, staffAPI+"surveys/"+consent+"/results").Has(`"participating":4`, `"agreed":true`)

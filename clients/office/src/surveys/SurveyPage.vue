@@ -43,6 +43,12 @@ const page = useQuery(async () => {
   return { survey, results, doors: doors?.items, posting: checklist?.items.find((line) => line.code === 'post_notice') }
 })
 const survey = computed(() => page.data.value?.survey)
+watch(
+  () => survey.value?.counting,
+  (isCounting, wasCounting) => {
+    if (wasCounting && !isCounting) step.value = STEPS.read_results!
+  },
+)
 const results = computed(() => page.data.value?.results)
 const estateId = useEstateOf(() => survey.value?.audience)
 </script>

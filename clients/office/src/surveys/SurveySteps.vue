@@ -43,8 +43,8 @@ const ending = computed((): string => {
   const { survey, results } = props
   const close = fullDayAndTime(survey.closed_at ?? survey.closes_at) + ' 截止'
   if (survey.counting) {
-    const who = results ? '纸质问卷录完后，请点“出结果”' : '纸质问卷录完后，由街道出结果'
-    return `${close}。${who}；到${fullDayAndTime(survey.late_until!)} 还未办理，将自动出结果。`
+    const next = results ? '录完后请点“出结果”' : '录完后由街道出结果'
+    return `${next}。最迟${fullDayAndTime(survey.late_until!)} 自动出结果。`
   }
   if (opened.value === 2 && survey.late_until)
     return `${close}。公开结果前，可以补录到${dayAndTime(survey.late_until)}。`
