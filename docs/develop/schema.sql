@@ -206,6 +206,7 @@ CREATE TABLE ballots (
   mac VARCHAR(64) NOT NULL DEFAULT '',
   marks TEXT,
   outranks BOOLEAN NOT NULL DEFAULT FALSE,
+  sheet_number INTEGER NOT NULL DEFAULT 0,
   PRIMARY KEY (motion_id, voter_id, version)
 );
 CREATE INDEX ballots_grant ON ballots (grant_id);
@@ -2107,10 +2108,14 @@ CREATE TABLE replaced_responses (
   late BOOLEAN NOT NULL,
   entered_by VARCHAR(26) NOT NULL,
   answered_at DATETIME(3) NOT NULL,
-  scan_ids TEXT NOT NULL
+  scan_ids TEXT NOT NULL,
+  removed_by VARCHAR(26) NOT NULL DEFAULT '',
+  is_listed BOOLEAN NOT NULL DEFAULT FALSE,
+  unread_since DATETIME(3) NULL
 );
 CREATE INDEX replaced_responses_home ON replaced_responses (survey_id, property_id);
 CREATE INDEX replaced_responses_resident ON replaced_responses (resident_id);
+CREATE INDEX replaced_responses_unread ON replaced_responses (unread_since);
 
 CREATE TABLE representations (
   id CHAR(26) NOT NULL PRIMARY KEY,
@@ -2773,6 +2778,7 @@ CREATE TABLE survey_homes (
   visited_at DATETIME(3) NULL,
   lock_version INT NOT NULL DEFAULT 0,
   danger_at DATETIME(3) NULL,
+  is_added BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (survey_id, property_id)
 );
 CREATE INDEX survey_homes_danger ON survey_homes (danger_at);
@@ -2823,7 +2829,8 @@ CREATE TABLE survey_responses (
   answered_at DATETIME(3) NOT NULL,
   updated_at DATETIME(3) NOT NULL,
   late BOOLEAN NOT NULL DEFAULT FALSE,
-  unread_since DATETIME(3) NULL
+  unread_since DATETIME(3) NULL,
+  entry_id VARCHAR(26) NOT NULL DEFAULT ''
 );
 CREATE INDEX survey_responses_estate ON survey_responses (survey_id, estate_id);
 CREATE INDEX survey_responses_latest ON survey_responses (survey_id, updated_at);
