@@ -113,7 +113,7 @@ test('the results and the report count agreement, participation and entries', as
   assert.match((await download(page, '打印报告')).replace(/\s/g, ''), /9份回答中，由工作人员代为录入7份/)
 })
 
-test('an owner denies the entry after the close, and the street gets the case', async (t) => {
+test('an owner denies the entry after the close, and the consent waits until two people strike it', async (t) => {
   const p = await phone(t, neighbour)
   await p.go('inbox/index')
   await p.tap(/工作人员替您家填了改造意愿/)
@@ -123,13 +123,33 @@ test('an owner denies the entry after the close, and the street gets the case', 
   await p.sees('这个不是您答的？')
   await picture(p.page, 'deny')
   await p.tap('提交：不是我答的')
-  await p.sees('交给街道了')
+  await p.sees('记下了，等街道核实')
   await picture(p.page, 'denied')
 
-  const filed = (await call(token, 'GET', '/complaints?estate_id=' + estate.id)).items.find((c) => c.survey_id === id)
-  const { page } = await at('street', '/complaints/' + filed.id)
-  await page.getByRole('link', { name: '查看问卷' }).waitFor()
-  await picture(page, 'case')
+  const { page, click, dialog, send } = await at('street', '/surveys/' + id)
+  await page.getByText('1 份代录的回答被业主否认，尚未核实').waitFor()
+  await page.getByText('有回答待核实', { exact: true }).waitFor()
+  await click('核实')
+  await page.getByRole('button', { name: '作废', exact: true }).waitFor()
+  await inspect(page, 'survey-consent-doubt')
+  await picture(page, 'doubt')
+  const [doubt] = (await call(token, 'GET', '/doubts?survey_id=' + id)).items
+  const strike = { outcome: 'struck', reason: '不是业主的笔迹' }
+  await call(await logIn('community'), 'POST', `/doubts/${doubt.id}/decide`, strike)
+  await at('street', '/surveys/' + id)
+  await click('核实')
+  await click('复核')
+  await click('查看影响')
+  await dialog.getByText('这份回答不再计入').waitFor()
+  await send('确认')
+  await page
+    .getByText('1 项存疑的回答均已核实')
+    .or(page.getByRole('heading', { name: '已核实' }))
+    .waitFor()
+  await page
+    .locator('.figures')
+    .filter({ hasText: /参与\s*8\s*\/\s*12/ })
+    .waitFor()
 })
 
 test('an anonymous survey with a consent question says that its yes does not count', async () => {

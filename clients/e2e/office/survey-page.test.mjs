@@ -61,7 +61,7 @@ test('papers are typed without a pause, corrected and taken back', async () => {
   await waitForKeys(page)
   await page.keyboard.type('4\n\n\n')
   await inspectFitting(page, 'survey-page-open')
-  await page.keyboard.type('\n<b>屋顶</b>还是渗水\n')
+  await page.keyboard.type('\n<b>屋顶</b>还是渗水\n1\n') // 1 is the owner, under 填写人
   await waitForDoor(page)
   const { overall, quality } = await answersAt(2)
   assert.deepEqual([overall, quality], ['dissatisfied', 'satisfied'])

@@ -134,7 +134,7 @@ async function changed() {
           <RouterLink class="button" :to="`/estates/${c.estate_id}?do=check_record`">查看登记</RouterLink>
         </p>
         <p v-if="c.survey_id && c.actions.includes('direct-answer')" class="told">
-          业主否认代录的改造意愿，请核对纸质问卷后答复。否认不改变统计，户数印在意愿与表决汇总上；代录不实而影响结论的，请重新征询。
+          业主否认代录的改造意愿。请先在问卷页面的“待核实”里核实，再答复。
           <RouterLink :to="`/surveys/${c.survey_id}`">查看问卷</RouterLink>
         </p>
         <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>

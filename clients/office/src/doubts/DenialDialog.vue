@@ -48,6 +48,7 @@ async function deny(): Promise<void> {
     <label class="w">来人的说明（选填）<textarea v-model="form.words" rows="2" maxlength="500" /></label>
     <p class="w hint">请查验证件：来人须是签字当天的产权人或其继承人。登记后由其他工作人员核实，作废以前仍然有效。</p>
     <p v-if="chosen?.motion_open" class="w told">投票尚未截止，请告诉业主现在仍可自己投票。</p>
+    <p v-if="chosen?.survey_open" class="w told">问卷尚未截止，请告诉业主现在仍可自己在手机上作答。</p>
   </FormDialog>
   <ModalDialog v-else :title="TITLE" @close="$emit('close')">
     <LoadState :data="data" :failed="failed" @again="refresh">
@@ -55,7 +56,7 @@ async function deny(): Promise<void> {
         {{
           entries.length
             ? '代本户录入的各项都已登记过否认，进展见本页。'
-            : '本户没有工作人员代为录入、仍然有效的投票、签字或认缴。'
+            : '本户没有工作人员代为录入、仍然有效的投票、改造意愿、签字或认缴。'
         }}
       </p>
     </LoadState>

@@ -34,7 +34,7 @@ function loadScan(file_id: string): Promise<unknown> {
         v-if="mayDecideAnswers()"
         :to="{
           path: '/waiting-answers',
-          query: { state: 'accepted', home: doubt.property_id, motion: doubt.motion_id },
+          query: { state: 'accepted', home: doubt.property_id, motion: doubt.motion_id, survey: doubt.survey_id },
         }"
         >谁答的</RouterLink
       >
@@ -54,6 +54,9 @@ function loadScan(file_id: string): Promise<unknown> {
         >
         <RouterLink v-if="doubt.motion_id && $route.params.id !== doubt.motion_id" :to="'/motions/' + doubt.motion_id"
           >查看表决</RouterLink
+        >
+        <RouterLink v-if="doubt.survey_id && $route.params.id !== doubt.survey_id" :to="'/surveys/' + doubt.survey_id"
+          >查看问卷</RouterLink
         >
       </p>
       <p v-if="doubt.status === 'unneeded'">表决已取消，这一项不再计入，无须核实。</p>

@@ -56,7 +56,8 @@ async function decide(outcome: Outcome, { reason, file_ids }: EndingFields, dry_
   </template>
   <p v-else-if="!allowed.length" class="told">这项否认由您登记，请街道或本社区的其他工作人员核实。</p>
   <template v-else>
-    <p v-if="doubt.act !== 'candidacy'">当天有权的产权人、共有人或代理人所签的，认定有效；否则作废。</p>
+    <p v-if="doubt.act === 'answer'">本户的产权人、家里人或租户以本人身份填的，认定有效；否则作废。</p>
+    <p v-else-if="doubt.act !== 'candidacy'">当天有权的产权人、共有人或代理人所签的，认定有效；否则作废。</p>
     <p v-if="doubt.needs_scan">认定有效须上传签字原件的扫描件；作废不用。</p>
     <div class="outcomes">
       <EndingButton

@@ -10,11 +10,17 @@ import { CODES } from '../words'
 import DoubtCase from './DoubtCase.vue'
 import { describeAct, mayHandleDoubts, type Doubt } from './doubts'
 
-// The doubts of the area, or of one vote, lift plan or home. On such a page it is folded while none is open.
-const props = defineProps<{ motionId?: string; planId?: string; homeId?: string; onlyOpen?: boolean }>()
+// The doubts of the area, or of one vote, survey, lift plan or home. On such a page it is folded while none is open.
+const props = defineProps<{
+  motionId?: string
+  surveyId?: string
+  planId?: string
+  homeId?: string
+  onlyOpen?: boolean
+}>()
 defineEmits<{ changed: [] }>()
 
-const isOfArea = !(props.motionId || props.planId || props.homeId)
+const isOfArea = !(props.motionId || props.surveyId || props.planId || props.homeId)
 const pageSize = isOfArea ? 20 : 5
 const page = ref(1)
 const openedId = ref('')
@@ -25,6 +31,7 @@ const { data, failed, refresh } = useQuery(async (): Promise<{ items: Doubt[]; t
   if (!isOfArea && !mayHandleDoubts()) return { items: [], total: 0 }
   const query = {
     motion_id: props.motionId,
+    survey_id: props.surveyId,
     lift_plan_id: props.planId,
     property_id: props.homeId,
     status: props.onlyOpen ? ('open' as const) : undefined,
@@ -51,7 +58,7 @@ function toggle(doubt: Doubt, click: MouseEvent): void {
     <LoadState :data="data" :failed="failed" @again="refresh">
       <p v-if="!data?.total">{{ onlyOpen ? '没有待核实的事项。' : '尚无存疑的投票或签字。' }}</p>
       <p v-else-if="!isUnfolded">
-        {{ data.total }} 项存疑的投票或签字均已核实。
+        {{ data.total }} 项存疑的{{ surveyId ? '回答' : '投票或签字' }}均已核实。
         <button class="link" @click="isUnfolded = true">查看结论</button>
       </p>
       <template v-else>

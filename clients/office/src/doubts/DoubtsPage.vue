@@ -9,7 +9,7 @@ const onlyOpen = computed(() => !route.query.all)
 </script>
 
 <template>
-  <PageHead title="待核实" lead="可能不是业主本人意愿的投票、签字和认缴。作废以前仍然有效。">
+  <PageHead title="待核实" lead="可能不是业主本人意愿的投票、问卷回答、签字和认缴。作废以前仍然有效。">
     <template #crumb><RouterLink to="/today">今日待办</RouterLink></template>
     <RouterLink class="button" :to="{ query: onlyOpen ? { all: 1 } : {} }">
       {{ onlyOpen ? '查看全部' : '只看待核实' }}

@@ -3,7 +3,8 @@ import { nextTick, onMounted, ref, watch } from 'vue'
 
 // A form that is filled in by digits and Enter. Each element with data-keys is one question, whose boxes are
 // numbered in their printed order. `paper` changes when the next paper begins, and is empty while there is none.
-// A `brief` form explains its keys elsewhere, and Enter in its last line of words saves it.
+// A `brief` form explains its keys elsewhere, and Enter in its last line of words saves it. An optional question with
+// data-last may follow: Enter there saves too, and Enter after written words goes there first.
 const props = defineProps<{ paper: string; busy: boolean; brief?: boolean }>()
 const emit = defineEmits<{ turn: [by: number]; slip: [] }>()
 const form = ref<HTMLFormElement>()
@@ -63,13 +64,20 @@ function goOn(question: HTMLElement) {
   else goTo(questions().indexOf(question) + 1)
 }
 
+/** Whether Enter in this field saves a brief form. */
+function endsBrief(field: HTMLElement): boolean {
+  const asked = questions().filter((question) => !question.matches('[data-last]'))
+  const isLastLine = !!asked[asked.length - 1]?.contains(field) && !field.matches(BOX + ', button')
+  const hasWords = /[^\d\s-]/.test((field as HTMLInputElement).value ?? '') // digits alone are stray keys
+  const goesOn = hasWords && asked.length < questions().length
+  return !!props.brief && isLastLine && !goesOn
+}
+
 function actionOf(event: KeyboardEvent): (() => unknown) | undefined {
   const target = event.target as HTMLElement
   const question = target.closest<HTMLElement>('[data-keys]')
   const index = question ? questions().indexOf(question) : questions().length
-  const endsBrief =
-    props.brief && index === questions().length - 1 && !target.matches(BOX + ', button') && !event.shiftKey
-  const saves = event.ctrlKey || endsBrief || target.matches('.go')
+  const saves = event.ctrlKey || target.matches('.go, [data-last] input') || (endsBrief(target) && !event.shiftKey)
   if (event.key === 'Enter' && saves) return () => form.value!.requestSubmit()
   if (event.ctrlKey || event.shiftKey) return undefined
   if (event.key === 'PageDown') return () => emit('turn', 1)

@@ -74,6 +74,7 @@ async function discard(): Promise<void> {
 const reminding = ref(false)
 const extending = ref(false)
 const ending = ref(false)
+const waitsFor = computed(() => props.survey.open_matters?.map((matter) => matter.message).join('；'))
 </script>
 
 <template>
@@ -110,7 +111,14 @@ const ending = ref(false)
     <button v-if="['open', 'scheduled'].includes(survey.status) && !survey.motion_id" @click="extending = true">
       延长
     </button>
-    <button v-if="survey.status === 'open' && !survey.motion_id" @click="ending = true">提前结束</button>
+    <button
+      v-if="survey.status === 'open' && !survey.motion_id"
+      :disabled="!!waitsFor"
+      :title="waitsFor"
+      @click="ending = true"
+    >
+      提前结束
+    </button>
     <DownloadButton
       v-if="!awaitsClose(survey)"
       :name="survey.title + '.xlsx'"
@@ -136,7 +144,9 @@ const ending = ref(false)
     }}</DeedButton>
   </MenuButton>
   <button v-if="survey.status === 'draft'" class="go" @click="confirming = true">发布</button>
-  <button v-if="survey.counting" class="go" @click="ending = true">出结果</button>
+  <button v-if="survey.counting" class="go" :disabled="!!waitsFor" :title="waitsFor" @click="ending = true">
+    出结果
+  </button>
   <PublishDialog
     v-if="confirming"
     :title="survey.title"

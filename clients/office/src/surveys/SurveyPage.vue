@@ -11,6 +11,7 @@ import { CODES, count, day } from '../words'
 import { isWide, takesPapers } from './survey'
 import SurveyActions from './SurveyActions.vue'
 import SurveyFigures from './SurveyFigures.vue'
+import SurveyMatters from './SurveyMatters.vue'
 import SurveySteps from './SurveySteps.vue'
 
 // The page of a survey. In one of the street, a community types papers but reads no results.
@@ -94,6 +95,7 @@ const estateId = useEstateOf(() => survey.value?.audience)
       <p v-for="warning in survey.warnings" :key="warning.code" class="card note amber" role="alert">
         {{ warning.message }}
       </p>
+      <SurveyMatters :survey="survey" @changed="page.refresh" />
       <SurveySteps
         v-if="survey.status !== 'draft' && !survey.motion_id"
         v-model="step"

@@ -6,6 +6,7 @@ import KeptNote from '../drafts/KeptNote.vue'
 import { useTypeAhead } from '../papers/useTypeAhead'
 import ActionNote from '../parts/ActionNote.vue'
 import AnswerFields from './AnswerFields.vue'
+import AuthorField from './AuthorField.vue'
 import KeyedForm from './KeyedForm.vue'
 import ShortFields from './ShortFields.vue'
 import {
@@ -15,7 +16,6 @@ import {
   mayEnterAt,
   mayTakeBackAt,
   nameDoor,
-  RELATIONS,
   searchDoors,
   takesLatePapers,
 } from './survey'
@@ -157,16 +157,6 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
         <span v-if="found.total > found.items.length" class="soft"> 等 {{ found.total }} 户，请写全门牌。</span>
       </p>
       <p v-else-if="!typed"><slot /></p>
-      <div v-if="openDoor" class="author">
-        <label>
-          <b>填写人</b>
-          <select v-model="relation" class="in" aria-label="填写人">
-            <option value="">未注明</option>
-            <option v-for="(words, value) in RELATIONS" :key="value" :value="value">{{ words }}</option>
-          </select>
-        </label>
-        <small v-if="survey.by_door" class="amber">产权人的留言可电话答复</small>
-      </div>
     </div>
     <KeyedForm
       v-if="isShort || openDoor"
@@ -179,12 +169,18 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
     >
       <fieldset :disabled="!openDoor">
         <ShortFields v-if="isShort" :model-value="answers" :questions="survey.questions">
-          <button class="go">录入</button>
+          <div class="last-line">
+            <AuthorField v-model="relation" :is-read-by-door="survey.by_door" />
+            <button class="go">录入</button>
+          </div>
         </ShortFields>
         <template v-else>
           <p class="soft keys">多选题选完按回车；↑ 上一题，退格键清除，Ctrl+回车 直接录入。</p>
           <AnswerFields v-model:consents="consents" :model-value="answers" :questions="survey.questions" />
-          <p class="ends"><button class="go">录入</button></p>
+          <div class="last-line">
+            <AuthorField v-model="relation" :is-read-by-door="survey.by_door" />
+            <button class="go">录入</button>
+          </div>
         </template>
       </fieldset>
     </KeyedForm>
@@ -225,22 +221,19 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
 .door-line .link {
   margin-left: 10px;
 }
-.author select {
-  width: 104px;
-  margin: 0 0 0 8px;
-  padding: 2px 6px;
-  font-size: 14px;
-}
-.author small {
-  display: block;
-  font-size: 13px;
-  line-height: 17px;
-}
 fieldset {
   min-width: 0;
   margin: 0;
   padding: 0;
   border: 0;
+}
+.last-line {
+  display: flex;
+  flex: 1 1 100%;
+  flex-wrap: wrap;
+  align-items: center;
+  justify-content: flex-end;
+  gap: 7px 12px;
 }
 .keys {
   margin-bottom: 10px;

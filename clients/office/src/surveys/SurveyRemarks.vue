@@ -103,6 +103,7 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
               <span v-if="remark.no_danger" class="tag">街道确认不是险情</span>
               <span v-else-if="remark.danger" class="tag late"><LineIcon name="triangle-alert" /> 可能有险情</span>
               <span v-if="remark.waiting" class="tag wait">手机作答，未核对</span>
+              <span v-if="remark.replaced" class="tag">这份回答已不计入</span>
               <span v-if="remark.unread_key" class="tag wait">没看过</span>
               <span class="text">{{ remark.words.join('\n') }}</span>
             </td>

@@ -7,7 +7,16 @@ import StepColumns from '../steps/StepColumns.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { dayAndTime, fullDayAndTime } from '../words'
 import AnonymousTyping from './AnonymousTyping.vue'
-import { awaitsAnswers, awaitsClose, hasResult, takesPapers, type Door, type Results, type Survey } from './survey'
+import {
+  awaitsAnswers,
+  awaitsClose,
+  countUnlisted,
+  hasResult,
+  takesPapers,
+  type Door,
+  type Results,
+  type Survey,
+} from './survey'
 import SurveyFigures from './SurveyFigures.vue'
 import SurveyRemarks from './SurveyRemarks.vue'
 import SurveyTurnout from './SurveyTurnout.vue'
@@ -89,7 +98,7 @@ const ending = computed((): string => {
       v-if="opened === 3"
       :id="survey.id"
       of="survey"
-      :waiting="survey.waiting_answers"
+      :waiting="countUnlisted(survey)"
       :blocks="awaitsAnswers(survey) ? '公开结果' : undefined"
     />
     <SurveyRemarks v-if="opened === 3 && survey.by_door" :survey="survey" />

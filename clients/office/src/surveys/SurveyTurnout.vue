@@ -6,7 +6,15 @@ import TurnoutCard from '../steps/TurnoutCard.vue'
 import ChannelCounts from '../waiting/ChannelCounts.vue'
 import WaitingNote from '../waiting/WaitingNote.vue'
 import { count } from '../words'
-import { countChannels, sayPapersAndPhones, takesPapers, type Door, type Results, type Survey } from './survey'
+import {
+  countChannels,
+  countUnlisted,
+  sayPapersAndPhones,
+  takesPapers,
+  type Door,
+  type Results,
+  type Survey,
+} from './survey'
 
 // Who has answered. Whoever reads no results sees the doors that she looks after.
 const props = defineProps<{ survey: Survey; results?: Results; doors?: Door[]; homeId?: string }>()
@@ -83,7 +91,7 @@ const plan = computed(() => {
       <p class="hint">匿名问卷看不到哪些户答过。没有答的住户，手机首页上一直有提醒。</p>
     </template>
     <p v-else><ChannelCounts :id="survey.id" of="survey" v-bind="countChannels(survey, results)" /></p>
-    <WaitingNote :id="survey.id" of="survey" :waiting="survey.waiting_answers" />
+    <WaitingNote :id="survey.id" of="survey" :waiting="countUnlisted(survey)" />
   </TurnoutCard>
 </template>
 

@@ -58,7 +58,7 @@ const detail = computed((): string => {
   if (props.survey.results_open && entered.value !== undefined && status === 'closed')
     return `已录入 ${count(entered.value)} 户。公开期间不能补录`
   if (!props.isOpened) return entered.value === undefined ? '' : `已录入 ${count(entered.value)} 户`
-  return '照着问卷：输门牌，回车；每题按一个数字，空着的按回车；最后回车。'
+  return '照着问卷：输门牌，回车；每题按一个数字，空着的按回车；↓ 到填写人；最后回车。'
 })
 
 const first = props.survey

@@ -45,6 +45,10 @@ export function isShortForm(questions: Question[]): boolean {
 /** Whether waiting answers keep the results from being made public. */
 export const awaitsAnswers = (survey: Survey): boolean => !!survey.late_until && !!survey.waiting_answers
 
+/** The number of waiting answers, unless the survey's open matters already lead to them. */
+export const countUnlisted = (survey: Survey): number | undefined =>
+  survey.open_matters?.some((matter) => matter.code === 'answers_waiting') ? undefined : survey.waiting_answers
+
 /** Every estate has a 1栋1单元101. */
 export const nameDoor = (survey: Listed, door: Pick<Door, 'estate' | 'label'>): string =>
   (isWide(survey) ? door.estate : '') + door.label

@@ -7,10 +7,12 @@ export type Entry = Schema['OwnEntry']
 
 export const sayAct = (entry: Entry): string => [entry.what, entry.says].filter(Boolean).join('：')
 
-/** verbOf is what she would have done: an accepted answer came from a phone, and nobody signed it. */
-export const verbOf = (entry?: Pick<Entry, 'accepted'>): string => (entry?.accepted ? '答' : '签')
+type Denied = Partial<Pick<Entry, 'accepted' | 'act'>>
 
-export const sayNo = (entry?: Pick<Entry, 'accepted'>): string => `不是我${verbOf(entry)}的`
+/** verbOf is what she would have done: a survey is answered, and so is an accepted answer, which nobody signed. */
+export const verbOf = (entry?: Denied): string => (entry?.accepted || entry?.act === 'answer' ? '答' : '签')
+
+export const sayNo = (entry?: Denied): string => `不是我${verbOf(entry)}的`
 
 export function sayYes(entry: Entry): string {
   if (entry.accepted) return '是我答的'

@@ -28,7 +28,7 @@ const scans = computed(() =>
     <FileGallery v-if="scans.length" :files="scans" />
     <view v-else-if="entry.accepted" class="small">是在手机上答的，社区核对后计入。</view>
     <view v-else-if="entry.shares_paper" class="small">那张纸上还有别家的签字，这里不显示照片。</view>
-    <view v-else-if="!entry.status" class="small">没有留照片。</view>
+    <view v-else-if="!entry.status && entry.act !== 'answer'" class="small">没有留照片。</view>
     <EntryAnswers
       v-if="entry.unseen && !entry.status && !unsent"
       :entry="entry"
@@ -44,6 +44,9 @@ const scans = computed(() =>
       @click="go('motion/detail', { id: entry.motion_id, home: entry.property_id })"
     >
       还没截止，您可以自己投 ›
+    </button>
+    <button v-if="entry.survey_open" class="more" @click="go('survey/fill', { id: entry.survey_id })">
+      还没截止，您可以自己填 ›
     </button>
   </view>
 </template>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // A survey, filled in for one's home or for oneself.
-import { onShareAppMessage } from '@dcloudio/uni-app'
+import { onShareAppMessage, onShow } from '@dcloudio/uni-app'
 import { computed, ref, watch } from 'vue'
 import AnswerScreen from '../../answers/AnswerScreen.vue'
 import { useWaitingAnswer } from '../../answers/waiting'
@@ -24,7 +24,6 @@ import { useWrite } from '../../use/write'
 import { day, endDay, near } from '../../words/dates'
 import type { Answers } from '../../words/form'
 import { sayAddress, withPlace } from '../../words/homes'
-import DenyAnswer from './DenyAnswer.vue'
 import { useRemark } from './remark'
 import RemarkDanger from './RemarkDanger.vue'
 
@@ -50,8 +49,6 @@ const isChecked = ref(false) // the owner has seen what staff entered
 const consentQuestion = computed(() => survey.value?.questions.find((q) => q.consent)?.label ?? '')
 const enteredHead = computed(() => (entered.value.some((r) => r.accepted) ? '社区计入了您家的问卷' : '工作人员替您家填了问卷'))
 const sayEntered = (r: { label: string; entered_consent?: string; accepted?: boolean }) => `${r.label}${r.accepted ? '用手机' : ''}填的是“${r.entered_consent}”`
-const denied = ref('') // the home whose entered answer is being denied
-const deniedHome = computed(() => entered.value.find((r) => r.property_id === denied.value))
 function change(propertyId: string) {
   changed.value = propertyId
   again.value = true
@@ -103,6 +100,7 @@ onPageLoad((q) => {
   requestId.value = q.request ?? ''
   start()
 })
+onShow(() => ready.value && entered.value.length && show()) // she may come back from denying an answer
 async function start() {
   await (requestId.value ? waiting.show() : show())
   if (failed.value instanceof Refused) return replaceBy('door/index', { scene: 'q:' + id.value })
@@ -149,7 +147,6 @@ function finish(answers: Answers, ticked: string[]) {
     <EmergencyNumbers v-if="remark.isUnread.value" />
   </NotHandedIn>
   <AnswerScreen v-else-if="request && matter && showsState" :title="title" :request="request" :matter="matter" :link="link" @change="again = true" />
-  <DenyAnswer v-else-if="survey && deniedHome" :title="title" :survey-id="id" :home="deniedHome" @filed="show" @back="denied = ''" />
   <Screen v-else-if="survey && entered.length && !isChecked && !again" :title="title" :who="survey.title" :aloud="[enteredHead, consentQuestion, ...entered.map(sayEntered)]">
     <view class="ask">{{ enteredHead }}</view>
     <view class="lead plain">{{ consentQuestion }}</view>
@@ -162,8 +159,8 @@ function finish(answers: Answers, ticked: string[]) {
             <view class="small">{{ endDay(survey.closes_at) }}以前都可以</view>
           </view>
         </button>
-        <ListRow v-if="r.complaint_id" head="您说过“不是我答的”" line="看办到哪一步" @open="go('report/case', { id: r.complaint_id })" />
-        <ListRow v-else head="不是我答的" line="告诉街道" @open="denied = r.property_id" />
+        <ListRow v-if="r.denial_status" head="您家说过“不是我答的”" line="看核实的情况" @open="go('doubts/entered', { id: r.entry_id })" />
+        <ListRow v-else-if="r.entry_id" head="不是我答的" line="告诉街道" @open="go('doubts/entered', { id: r.entry_id, deny: '1' })" />
       </view>
     </template>
     <view v-if="!open" class="lead">已经截止了，不能再改。</view>
