@@ -111,8 +111,7 @@ func (h *history) strikes() {
 	if i < 0 {
 		return
 	}
-	_, err := h.Ballots.StrikeReceipt(h.Ctx, Clerk, h.Motion.ID, h.log[i].id, "写错了")
-	h.Must(err)
+	h.StrikeLine(h.log[i].id, "写错了")
 	h.log[i].struck = true
 	for s := range h.seats {
 		for n := range h.seats[s].acts {

@@ -230,7 +230,9 @@ func TestPapersThatCameInAreLogged(t *testing.T) {
 		if len(rows) != 1 || len(rows[0].Names) != 2 || rows[0].Sheets != 12 {
 			t.Errorf("the log says %+v", rows)
 		}
-		struck, err := o.Ballots.StrikeReceipt(o.Ctx, Colleague, b.Motion.ID, rows[0].ID, "份数写错")
+		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, rows[0].ID, "份数写错")
+		o.Must(err)
+		struck, err := o.Ballots.StrikeReceipt(o.Ctx, Colleague, b.Motion.ID, rows[0].ID, "")
 		o.Must(err)
 		if struck.StruckReason != "份数写错" || struck.Sheets != 12 || struck.Names[1] != "乙某" {
 			t.Errorf("the line is %+v", struck)

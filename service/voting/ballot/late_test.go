@@ -16,8 +16,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 		o.Time.Set(b.Motion.ClosesAt.Add(-Millisecond))
 		noted := b.Receive(1, "甲某")
 		void := b.Receive(5, "甲某")
-		_, err := o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, void, "写错了")
-		o.Must(err)
+		b.StrikeLine(void, "写错了")
 		o.Time.Set(b.Motion.ClosesAt.Add(time.Hour))
 		alone, both := b.Receive(5, "甲某"), b.Receive(2, "甲某", "乙某")
 
@@ -57,8 +56,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 			t.Errorf("counted %+v", got)
 		}
 
-		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, noted, "登记错了")
-		o.Must(err)
+		b.StrikeLine(noted, "登记错了")
 		b.WantMatters("papers_unentered 3", "receipt_missing 2")
 		b.RetractAndWant(Clerk, "1-1-2", "")
 		b.RetractAndWant(Clerk, "1-1-4", "")
@@ -137,8 +135,7 @@ func TestPapersTypedBeforeTheCloseTakeTheSheetsOfTheirLine(t *testing.T) {
 		if w := warnings[0]; w.Code != "papers_above_log" || len(w.Homes) != 1 {
 			t.Errorf("three papers count and two are logged: %+v", warnings)
 		}
-		_, err = o.Ballots.StrikeReceipt(o.Ctx, Clerk, b.Motion.ID, line, "登记错了")
-		o.Must(err)
+		b.StrikeLine(line, "登记错了")
 		b.WantMatters("receipt_missing 2")
 		b.RetractAndWant(Clerk, "1-1-3", "")
 		b.RetractAndWant(Clerk, "1-1-4", "")

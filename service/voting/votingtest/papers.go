@@ -168,3 +168,13 @@ func (b *Meeting) Supervisors() string {
 	}
 	return ""
 }
+
+// StrikeLine has the clerk strike a line of the receipt log, and the colleague confirm that where it is needed.
+func (b *Meeting) StrikeLine(id, reason string) {
+	line, err := b.Ballots.StrikeReceipt(b.Ctx, Clerk, b.Motion.ID, id, reason)
+	b.Must(err)
+	if line.StruckAt == nil {
+		_, err = b.Ballots.StrikeReceipt(b.Ctx, Colleague, b.Motion.ID, id, "")
+		b.Must(err)
+	}
+}
