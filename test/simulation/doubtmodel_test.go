@@ -90,8 +90,12 @@ func (a *act) author() *account {
 
 // couldBeSigned reports whether the home had somebody who could sign a paper.
 func (a *act) couldBeSigned() bool {
-	isOfOddList := a.home.oddity != nil && a.home.oddity.kind != calledTenant
-	return !a.needsOwner() || isOfOddList || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
+	if o := a.home.oddity; o != nil {
+		// Once a listed owner is known to be a tenant, the clerk vouches that a paper is the real owner's.
+		isEarlier := a.day < o.tenantFoundOn || a.at.Before(o.tenantFoundAt)
+		return a.vote.isPoll() || !isEarlier
+	}
+	return !a.needsOwner() || slices.ContainsFunc(a.home.listEverOwners(), func(p *person) bool {
 		return p.ownedOn(a.ownershipDay()) && (p.livedOn(a.day) || p.hasHeir)
 	})
 }

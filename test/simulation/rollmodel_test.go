@@ -3,6 +3,7 @@ package simulation
 import (
 	"fmt"
 	"slices"
+	"time"
 )
 
 // This file is the model of who is on a roll. Like the rest of the model it imports nothing of the program.
@@ -24,6 +25,9 @@ type oddity struct {
 	homes    []*home
 	question string // what only a person knows of it; empty while there is nothing to ask
 	answer   string // yes, no, or empty
+
+	tenantFoundOn string // when a clerk confirmed that its listed owner is a tenant
+	tenantFoundAt time.Time
 }
 
 func (o *oddity) isUndecided() bool { return o.question != "" && o.answer == "" }
@@ -43,7 +47,9 @@ func (o *oddity) listHeads(isPoll bool) [][]*home {
 }
 
 // findTenant notes that the listed owner is a tenant. In a running poll her answers rank as a tenant's.
-func (o *oddity) findTenant() {
+func (o *oddity) findTenant(on string, at time.Time) {
+	o.tenantFoundOn = on
+	o.tenantFoundAt = at
 	h := o.homes[0]
 	h.owners[0].isTenant = true
 	for _, v := range filter(h.estate.votes, isRunning) {

@@ -109,7 +109,7 @@ func (w *world) answerQuestionOf(e *estate, o *oddity) {
 		o.homes[0].owners[0].isQuestioned = o.answer == "no"
 	}
 	if o.question == "is_owner" && o.answer == "no" {
-		o.findTenant()
+		o.findTenant(w.today(), w.app.Now())
 	}
 	w.followRegister(w.clerk(e), e)
 }

@@ -131,10 +131,10 @@ func (v *vote) countMatters() map[string]int {
 	return matters
 }
 
-// awaitsAnswerOnOwner reports whether an owners' vote counts the ballot of somebody who may be a tenant.
+// awaitsAnswerOnOwner reports whether an owners' vote has a ballot, counted or pending, of a possible tenant.
 func (v *vote) awaitsAnswerOnOwner() bool {
 	o := v.estate.findOddity(calledTenant)
-	return !v.isPoll() && o != nil && o.isUndecided() && v.roll[o.homes[0]].standing() != nil
+	return !v.isPoll() && o != nil && o.isUndecided() && v.roll[o.homes[0]].hasAnswer()
 }
 
 // needsHold reports whether an owners' vote has an open denial. A poll only waits for it.
