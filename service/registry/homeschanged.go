@@ -43,7 +43,7 @@ func (s *Service) FollowHomesInRecord() endings.Consequence {
 	return endings.Consequence{
 		Tables: "motions roll_properties",
 		Apply:  func(r *endings.Run) error { return follow(r, r.ProposedBy) },
-		Revert: func(r *endings.Run) error { return follow(r, r.Caller.ID) },
+		Revert: func(r *endings.Run) error { return follow(r, r.ReversalBy) },
 	}
 }
 

@@ -168,3 +168,22 @@ func TestAPaperThatStandsIsNoDoubtAgainWhenItGetsItsReceiptLine(t *testing.T) {
 		w.seal(p)
 	})
 }
+
+func TestWhoeverRestoresAHomeProposesItsCorrectionAndCannotApplyIt(t *testing.T) {
+	play(t, func(w *world) {
+		stairs := w.estates[0].stairs[0]
+		w.addHomeTo(stairs)
+		h := w.homes[len(w.homes)-1]
+		w.focus = h
+		w.publish(&vote{estate: h.estate, kind: "ordinary"}) // so that a colleague must confirm
+		retirement := w.record(w.clerk(h.estate), "POST /staff/properties/"+h.id+"/retire", object{}, change(&h.retired, true))
+		w.followRegister(w.clerk(h.estate), h.estate)
+		w.require(retirement.preview.object["needs_second"] == true, "%s", retirement.preview)
+		v := &vote{estate: h.estate, kind: "ordinary"}
+		w.publish(v)
+
+		w.revert(retirement)
+		apply := "POST " + v.path() + "/roll-corrections/" + w.readProposals(v)[0].text("id") + "/apply"
+		w.expect("own_correction", w.try(w.street, apply, nil))
+	})
+}

@@ -1,6 +1,7 @@
 package endings
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -154,6 +155,7 @@ func (r *Run) isRevertible() bool {
 }
 
 func (r *Run) revert() error {
+	r.ReversalBy = cmp.Or(r.RequestedBy, r.Caller.ID)
 	if err := CloseTasks(r, r.ID); err != nil {
 		return err
 	}

@@ -63,6 +63,8 @@ type Run struct {
 	// NeedsSecond means that a second clerk must confirm the change, or its reversal. Prepare or PrepareRevert sets it. If
 	// two clerks decided a change, reverting it always needs two as well.
 	NeedsSecond bool
+	// ReversalBy is the clerk who asked for the reversal that is running. The caller may only be confirming it.
+	ReversalBy string
 
 	event     *Event
 	content   content
