@@ -172,6 +172,7 @@ func (v *vote) applyDifference(d *difference) {
 		delete(v.roll, h)
 		return
 	case v.replacesVoter(d):
+		line.retractPapers()
 		v.endLine(line)
 		v.roll[h] = &rollLine{}
 	}
@@ -182,4 +183,20 @@ func (v *vote) applyDifference(d *difference) {
 func (v *vote) endLine(line *rollLine) {
 	line.pending = nil
 	endActs(filter(v.acts, func(a *act) bool { return a.line == line }))
+}
+
+// retractPapers makes the papers of a replaced voter untyped, except those that a later answer from a phone replaced.
+func (l *rollLine) retractPapers() {
+	if l.pending != nil && l.pending.sender() == nil {
+		l.pending.isRetracted = true
+	}
+	for _, b := range slices.Backward(l.ballots) {
+		switch {
+		case b.isOut:
+		case b.sender() == nil:
+			b.isRetracted = true
+		case !l.hasSeveral:
+			return
+		}
+	}
 }

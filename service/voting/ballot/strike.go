@@ -142,6 +142,29 @@ func (s *Service) RetractStruck(tx *gorm.DB, staffID string, row *model.RollVote
 	return nil
 }
 
+// RetractPapers retracts, as far as the ledger allows, the papers of a voter whose homes pass to another voter. A paper
+// names no signer, so it may be the other voter's. It is then untyped again, and the seal waits for it.
+func (s *Service) RetractPapers(tx *gorm.DB, staffID string, row *model.RollVoter) error {
+	versions, err := readBallots(tx, row.MotionID, row.ID)
+	if err != nil {
+		return err
+	}
+	var paperIDs []string
+	for _, b := range versions {
+		if isPaperEntry(&b) && b.Proof != model.ProofAccepted {
+			paperIDs = append(paperIDs, b.ID)
+		}
+	}
+	if len(paperIDs) == 0 {
+		return nil
+	}
+	plan, err := s.PlanStrike(tx, row.MotionID, row.ID, paperIDs)
+	if err != nil {
+		return err
+	}
+	return s.RetractStruck(tx, staffID, row, plan, "名册已更正，照原件重新录入")
+}
+
 // CheckAuthentic returns motion.ErrEvidenceBroken if any version of a voter's ballot fails IsAuthentic, a sign of
 // tampering. Call it before voiding the ballot (作废), because voiding would hide the tampering.
 func (s *Service) CheckAuthentic(tx *gorm.DB, row *model.RollVoter) error {

@@ -313,10 +313,12 @@ const homesByClaim = `SELECT h.property_id FROM roll_properties h
 CROSS JOIN roll_voters v ON v.motion_id = h.motion_id AND v.id = h.voter_id
 CROSS JOIN properties p ON p.id = h.property_id
 LEFT JOIN ballots b ON b.motion_id = v.motion_id AND b.voter_id = v.id AND b.version = v.current_version
-WHERE h.motion_id = ? ORDER BY v.choice IN ('', 'invalid'), b.cast_at DESC, p.updated_at DESC, h.position`
+WHERE h.motion_id = ? ORDER BY v.choice IN ('', 'invalid'), v.by_owner DESC, b.staff_id <> '',
+CASE WHEN b.staff_id = '' THEN b.cast_at END DESC, p.updated_at DESC, h.position`
 
-// orderHomes sorts homes for redrawing. Of homes that become one head, the first keeps its voter, and so the latest
-// valid ballot stands. Of homes that are parted, the last keeps it: the one that was edited longest ago.
+// orderHomes sorts homes for redrawing. Of homes that become one head, the first keeps its voter: the one with an
+// owner's valid ballot, and among those the latest from a phone. The others' papers are typed again as further sheets.
+// Of homes that are parted, the last keeps the voter: the one that was edited longest ago.
 func (c *comparison) orderHomes(db *gorm.DB, homes []string) ([]string, error) {
 	ordered, err := store.All[string](db, "the homes of motion "+c.motion.ID, homesByClaim, c.motion.ID)
 	if err != nil {

@@ -171,6 +171,9 @@ func (s *Service) applyCorrection(ctx context.Context, tx *gorm.DB, caller model
 	if err != nil {
 		return err
 	}
+	if err := s.releasePapers(tx, plan, caller.ID); err != nil {
+		return err
+	}
 	if err := s.applyPlan(tx, plan, c.ID); err != nil {
 		return err
 	}

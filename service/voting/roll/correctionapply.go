@@ -36,6 +36,30 @@ WHERE motion_id = ? AND id = ?`
 WHERE motion_id = ? AND voter_id = ? AND status = 'open'`
 )
 
+// releasePapers retracts the papers of each voter who leaves the roll while one of her homes stays on it.
+func (s *Service) releasePapers(tx *gorm.DB, p *correctionPlan, staffID string) error {
+	remains := map[string]bool{}
+	for _, h := range p.standing {
+		remains[h.VoterID] = true
+	}
+	var replaced []string
+	for _, h := range p.before {
+		if _, isOnRoll := p.standing[h.PropertyID]; isOnRoll && !remains[h.VoterID] {
+			replaced = append(replaced, h.VoterID)
+		}
+	}
+	for _, id := range slicex.SortUnique(replaced) {
+		row, err := FindVoter(tx, p.motion.ID, id)
+		if err != nil {
+			return err
+		}
+		if err := s.RetractPapers(tx, staffID, row); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // applyPlan updates the voter roll's rows according to a correction plan: first the homes, then the affected voters.
 func (s *Service) applyPlan(tx *gorm.DB, p *correctionPlan, correctionID string) error {
 	made := p.assignVoterIDs()

@@ -141,7 +141,8 @@ func (p *correctionPlan) lostBallots(tx *gorm.DB) (int, error) {
 			continue
 		}
 		n, err := store.Value[int](tx, "the count of the ballots that a correction of motion "+p.motion.ID+" strikes",
-			"SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ? AND choice <> ''", p.motion.ID, id)
+			"SELECT COUNT(*) FROM roll_voters WHERE motion_id = ? AND id = ? AND (choice <> '' OR unconfirmed > 0)",
+			p.motion.ID, id)
 		if err != nil {
 			return 0, err
 		}

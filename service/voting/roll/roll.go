@@ -24,7 +24,11 @@ import (
 )
 
 // Service manages the voter rolls (表决名册) of motions.
-type Service struct{ *motion.Base }
+type Service struct {
+	*motion.Base
+	// RetractPapers retracts the papers of a voter whose homes a correction gives to another voter.
+	RetractPapers func(tx *gorm.DB, staffID string, row *model.RollVoter) error
+}
 
 // Roll is a motion's voter roll (表决名册), built from the current registry.
 type Roll struct {

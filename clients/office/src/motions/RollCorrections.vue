@@ -74,7 +74,7 @@ async function refuse(reason: string) {
     <div v-for="c in proposed" :key="c.id" class="told">
       <CorrectedHomes :changes="c.changes" />
       <p class="soft">{{ day(c.proposed_at) }}提出：{{ c.reason }} <FileLinks :paths="c.file_ids.map((file) => `/api/v1/staff/motions/${id}/roll-corrections/${c.id}/files/${file}`)" /></p>
-      <p v-if="c.lost_ballots">更正后，已经投的 {{ c.lost_ballots }} 张票不再计入。</p>
+      <p v-if="c.lost_ballots">更正后，已经投的 {{ c.lost_ballots }} 张票不再计入。房屋还在名册上的，纸质票须照原件重新录入。</p>
       <p v-if="c.blocked"><b>{{ c.blocked }}。</b></p>
       <RollQuestions v-if="c.questions" :estate="estateId" :questions="c.questions" :recheck="reload" />
       <p v-if="c.own && c.automatic" class="ends">请同事登录复核。登记改错了的，改回去就不再提出。</p>
