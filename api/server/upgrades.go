@@ -48,6 +48,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 26, Name: "turn the denials of survey answers into doubts", Run: s.Doubts.BackfillAnswerDenials},
 		{Number: 27, Name: "update the homes of running consent surveys", Run: s.Surveys.BackfillBases},
 		{Number: 28, Name: "name the scrutineers of running votes", Run: s.Voting.Authority.BackfillScrutineerNames},
+		{Number: 29, Name: "rank the answers of tenants in running polls", Run: s.Doubts.BackfillReranks},
 	}}
 }
 

@@ -1,6 +1,7 @@
 package doubts
 
 import (
+	"context"
 	"maps"
 	"slices"
 
@@ -75,4 +76,19 @@ func (s *Service) listTenantsAnswers(tx *gorm.DB, titles registry.OwnershipHisto
 		}
 	}
 	return ofTenants, nil
+}
+
+// BackfillReranks is a data upgrade for the running polls in which a voter was found to be a tenant before.
+func (s *Service) BackfillReranks(ctx context.Context) error {
+	estateIDs, err := store.All[string](s.DB.Read(ctx), "the estates with running polls",
+		"SELECT DISTINCT estate_id FROM motions WHERE stage = 'published' AND kind = 'willingness'")
+	if err != nil {
+		return err
+	}
+	for _, id := range estateIDs {
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.RerankTenants(tx, "", id) }); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -1,12 +1,17 @@
 package journey
 
 import (
+	"context"
+	"fmt"
 	"strings"
 	"testing"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/api/apitest"
 	"gongdi/model"
+	"gongdi/service/registry"
 )
 
 func (w *households) wantChoices(motion string, agree, oppose float64) {
@@ -112,4 +117,46 @@ func TestAnOwnersPaperCountsWheneverAnImpostorsBallotIsStruck(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestATenantsPaperKeepsItsRankWhenItGetsItsReceiptLine(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w, callTenant := importOwnerThenTenant(h, "周试兰")
+		w.second = w.Staff(model.RoleStreet, apitest.Street)
+		b := w.openBox(t, fields{"kind": "willingness", "closes_at": w.Now().Add(time.Minute)})
+		inTime := w.Now()
+		w.Wait(2 * time.Minute)
+		b.enter("agree").Want(200).Has(`"receipt_missing":true`)
+		callTenant()
+		w.answerRoll("is_owner", false, 0).Want(200)
+		w.applyCorrections(b.motion)
+		w.Wait(time.Second)
+		line := b.log(2, inTime)
+		voter, _ := homeOf(w.voters(b.motion)[0])
+		attach := fmt.Sprint(decisionPath, b.motion, "/receipts/", line["receipt_id"], "/papers")
+		w.Post(w.clerk, attach, fields{"voter_ids": []string{voter}}).Want(200)
+		b.enter("oppose", line, asAnotherSheet).Want(200)
+		b.wantSealed("0 1 0")
+	})
+}
+
+func TestTheUpgradeRanksATenantWhoWasFoundBeforeIt(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		w, callTenant := importOwnerThenTenant(h, "周试兰")
+		w.second = w.Staff(model.RoleStreet, apitest.Street)
+		her, _ := w.claim("her", 0, "甲", "document", "verified")
+		b := w.openBox(t, fields{"kind": "willingness"})
+		w.cast(her, b.motion, 0, "agree").Want(200)
+		h.Registry.HomesChanged = func(context.Context, *gorm.DB, registry.HomesChange) ([]registry.RollProposal, error) {
+			return nil, nil // as in release 0.8.0
+		}
+		w.Wait(time.Second)
+		callTenant()
+		w.answerRoll("is_owner", false, 0).Want(200)
+		apitest.Check(t, h.Doubts.BackfillReranks(t.Context()))
+		b.enter("oppose", asAnotherSheet).Want(200)
+		b.wantSealed("0 1 0")
+	})
 }

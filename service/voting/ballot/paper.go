@@ -164,6 +164,9 @@ func (s *Service) preparePaper(tx *gorm.DB, caller model.Caller, m *lockedMotion
 // It is used when a paper that lacked proof of arriving in time (收票登记) gets that proof or no longer needs it.
 func continueEntry(tx *gorm.DB, b, last *model.Ballot, unlogged vote.Entry) error {
 	b.DoubleCheck = unlogged.Double
+	if unlogged.IsDemoted {
+		b.Relation = model.RelationTenant
+	}
 	if b.SheetID == "" {
 		b.SheetID = last.SheetID
 	}
