@@ -342,10 +342,10 @@ func checkReleasedPayer(t *testing.T, h *apitest.App, recorded recording, pledge
 
 // intendedDifferences are patterns for "RELEASE PATH MEMBER …" where an answer may differ, with the reason.
 var intendedDifferences = map[string]string{
-	`/motions.*\.hold is .*reason:restored.*was <nil>`:                                              "a restore puts open votes on hold",
+	`/motions.*\.hold is .*reason:restored.*was <nil>`:                                                      "a restore puts open votes on hold",
 	`^(c8b6ff9|64ffd6d|7d6a9f1|c0571d2|325ca88|719b96f|93e890a|b9fd718|c24df1e) .*/motions.*\.allowed has `: "the street may decide on a restored vote's hold",
-	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:                                   "its signer was passed without being on the list",
-	`\.notice is 认缴是意向，到账以前可以撤回。`:                                                                   "an estate's pledge carried a lift's notice",
+	`^(7d6a9f1|c0571d2) .*/pledges\?.*\.payer\.(ids |names is 某)`:                                           "its signer was passed without being on the list",
+	`\.notice is 认缴是意向，到账以前可以撤回。`:                                                                           "an estate's pledge carried a lift's notice",
 	`\.as_of `:                           "the time of the request",
 	`\.receipt\.signature `:              "SM2 signatures are randomised",
 	`\.steps\.missing`:                   "what a project's step needs is advice, not data",

@@ -92,6 +92,6 @@ func (h *handlers) checkPapers(ctx context.Context, in *struct {
 	api.IDPath
 	Body votebody.Confirmations
 }) (*api.Body[api.List[votebody.Checked]], error) {
-	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs)
+	checked, err := h.Voting.Ballots.ConfirmAll(ctx, api.Caller(ctx), in.ID, in.Body.VoterIDs, in.Body.Sheet)
 	return api.Answer(votebody.CheckedOf(checked)), err
 }

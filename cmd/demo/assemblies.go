@@ -158,6 +158,6 @@ func (s *Street) enterMarks(ctx context.Context, m *model.Motion, door doors.Doo
 	if err != nil || !checked {
 		return err
 	}
-	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.colleague, m.ID, door.ID)
+	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.colleague, m.ID, door.ID, 0)
 	return err
 }

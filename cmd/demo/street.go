@@ -414,7 +414,7 @@ func (s *Street) enterPaper(ctx context.Context, m *model.Motion, door doors.Doo
 	if err != nil || standing != vote.Unconfirmed || isRunning && m.Kind == model.Ordinary && door.Position%5 == 0 {
 		return err // some papers are left waiting for their second check
 	}
-	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.secondClerk, m.ID, door.ID)
+	_, err = s.Voting.Ballots.ConfirmPaper(ctx, s.secondClerk, m.ID, door.ID, 0)
 	return err
 }
 

@@ -597,7 +597,7 @@ func (h *history) settles(i int, at string) {
 	_, err = h.Ballots.SettleDispute(h.Ctx, Clerk, agreement)
 	h.Must(err)
 	if h.double {
-		_, err = h.Ballots.ConfirmPaper(h.Ctx, Colleague, h.Motion.ID, h.Voters[at])
+		_, err = h.Ballots.ConfirmPaper(h.Ctx, Colleague, h.Motion.ID, h.Voters[at], 0)
 		h.Must(err)
 	}
 	h.acted("settle", i, act{what: "settle", owner: true, choice: choice})
@@ -791,7 +791,7 @@ func (h *history) seconded(i int, at string) {
 	if waits.typist.ID == Clerk.ID {
 		who = Colleague
 	}
-	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at])
+	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at], 0)
 	h.Must(err)
 	h.acted("second word", i, act{word: true, on: waits.version})
 }
@@ -799,7 +799,7 @@ func (h *history) seconded(i int, at string) {
 func (h *history) confirm() {
 	i, at := h.draw()
 	who := rapid.SampledFrom([]model.Caller{Clerk, Colleague}).Draw(h.t, "clerk")
-	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at])
+	_, err := h.Ballots.ConfirmPaper(h.Ctx, who, h.Motion.ID, h.Voters[at], 0)
 	var want *fault.Error
 	switch now := comesTo(h.seats[i].acts, h.double); {
 	case !now.unconfirmed:

@@ -151,7 +151,9 @@ func TestAnOwnersSecondSheetCountsAsTypedAndTakesItsOwnPlaceOnTheLine(t *testing
 		for sheet := 1; sheet <= 3; sheet++ {
 			b.wantMatters("paper_unconfirmed 1")
 			w.Get(w.second, staffMotion(b.motion)+"/papers").Has(fmt.Sprintf(`"sheet":%d`, sheet))
-			w.Post(w.second, staffAPI+b.path+"/confirm", nil).Want(200).Has(`"standing":"counted"`)
+			confirm := fmt.Sprint(staffAPI, b.path, "/confirm?sheet=", sheet)
+			w.Post(w.second, confirm, nil).Want(200).Has(`"standing":"counted"`)
+			w.Post(w.second, confirm, nil).Code(409, "nothing_to_confirm") // from a stale page
 		}
 		b.wantMatters("")
 		b.wantSealed("1 0 0")
@@ -293,5 +295,23 @@ func TestAnAssemblysFurtherSheetIsTakenByDoorAndByCode(t *testing.T) {
 		colleague := &households{stairwell: &stairwell{street: v.street}, second: h.Staff("street", apitest.Street)}
 		v.Post(colleague.second, staffMotion(v.id)+"/ballots/"+v.voterIDs[0]+"/conflict", fields{"stands": "neither"}).Want(200)
 		colleague.closeAndVerify(v.id, "不能确认先后的：共1套")
+	})
+}
+
+func TestAPaperIsTypedAgainForTheVoterThatACorrectionGivesItsHome(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		b := w.openBox(t, fields{"closes_at": w.Now().Add(time.Minute)})
+		inTime := w.Now()
+		w.Wait(2 * time.Minute)
+		line := b.log(1, inTime)
+		b.enter("agree", line).Want(200) // the buyer's, who bought before the publication
+		w.sellDaysAgo(0, 5)
+		w.applyProposals(b.motion, "move owners")
+		b.wantMatters("papers_unentered 1")
+		w.Wait(time.Second)
+		b.path = w.ballotOf(b.motion, 0)
+		b.enter("agree", line).Want(200).Has(`"standing":"counted"`)
+		b.wantSealed("1 0 0")
 	})
 }

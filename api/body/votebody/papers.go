@@ -79,7 +79,7 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 		LacksReceipt: p.LacksReceipt, Marked: MarkedOf(p.MotionID, p.Marks), Answers: p.Answers,
 		Properties: HomesOf(p.Properties),
 	}
-	if p.Sheets > 1 {
+	if p.Sheets > 1 || p.Sheet() > 1 {
 		body.Sheet = p.Sheet()
 	}
 	return body
@@ -88,6 +88,7 @@ func WaitingPaperOf(p ballot.WaitingPaper) WaitingPaper {
 // Confirmations lists the voters whose paper ballots are confirmed in one batch.
 type Confirmations struct {
 	VoterIDs []string `json:"voter_ids" minItems:"1" maxItems:"200" uniqueItems:"true"`
+	Sheet    int      `json:"sheet,omitempty" minimum:"1" doc:"confirms only this sheet of each voter; left out, whichever waits"`
 }
 
 // Checked is the result for one paper ballot of a batch that is confirmed or linked to the receipt log (收票登记).

@@ -238,8 +238,11 @@ func (h *handlers) showPaper(ctx context.Context, in *VoterPath) (*api.Body[ente
 		Sheets: newEnteredSheets(caller, sheets)}), nil
 }
 
-func (h *handlers) confirmPaper(ctx context.Context, in *VoterPath) (*api.Body[StandingBody], error) {
-	standing, err := h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID)
+func (h *handlers) confirmPaper(ctx context.Context, in *struct {
+	VoterPath
+	Sheet int `query:"sheet" minimum:"0" doc:"confirms only this sheet of the voter, from 1; left out, whichever waits"`
+}) (*api.Body[StandingBody], error) {
+	standing, err := h.Voting.Ballots.ConfirmPaper(ctx, api.Caller(ctx), in.ID, in.VoterID, in.Sheet)
 	return api.Answer(StandingBody{VoterID: in.VoterID, Standing: standing}), err
 }
 

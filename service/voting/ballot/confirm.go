@@ -28,11 +28,11 @@ var (
 
 // ConfirmPaper records the second check (复核) of an entered paper ballot, made by another staff member or by a
 // scrutineer (监票人) of the motion. A ballot entered after voting closed counts only once the log of received paper
-// ballots (收票登记) also covers it.
-func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionID,
-	voterID string) (vote.Standing, error) {
+// ballots (收票登记) also covers it. sheet is the voter's sheet that the checker has seen, from 1, or 0 for whichever waits.
+func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionID, voterID string,
+	sheet int) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (vote.Standing, error) {
-		return s.confirmPaper(ctx, tx, caller, motionID, voterID)
+		return s.confirmPaper(ctx, tx, caller, motionID, voterID, sheet)
 	})
 }
 
@@ -45,13 +45,13 @@ type BatchResult struct {
 }
 
 // ConfirmAll records the second check of several paper ballots. Each succeeds or fails on its own; the results are in
-// the order of voterIDs.
+// the order of voterIDs. sheet is as in ConfirmPaper.
 func (s *Service) ConfirmAll(ctx context.Context, caller model.Caller, motionID string,
-	voterIDs []string) ([]BatchResult, error) {
+	voterIDs []string, sheet int) ([]BatchResult, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) ([]BatchResult, error) {
 		out := make([]BatchResult, len(voterIDs))
 		for _, i := range inOrder(voterIDs) { // Lock the voters in id order, so that two such batches cannot deadlock.
-			standing, err := s.confirmPaper(ctx, tx, caller, motionID, voterIDs[i])
+			standing, err := s.confirmPaper(ctx, tx, caller, motionID, voterIDs[i], sheet)
 			out[i] = BatchResult{VoterID: voterIDs[i], Standing: standing}
 			if err != nil && !errors.As(err, &out[i].Refused) {
 				return nil, err
@@ -71,7 +71,7 @@ func inOrder(ids []string) []int {
 }
 
 func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Caller, motionID,
-	voterID string) (vote.Standing, error) {
+	voterID string, sheet int) (vote.Standing, error) {
 	w, row, err := s.lockForPaper(tx, motionID, voterID)
 	if err != nil {
 		return "", err
@@ -84,6 +84,9 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		return "", err
 	}
 	waiting := &versions[row.Unconfirmed-1]
+	if sheet > 0 && waiting.Sheet() != sheet { // A colleague has checked that one meanwhile.
+		return "", ErrNothingWaiting
+	}
 	if row.InvalidReason == model.InvalidDisputed && waiting.Word != vote.Settle {
 		return "", ErrBallotDisputed
 	}

@@ -97,7 +97,7 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 		if told() != 3 {
 			t.Errorf("%d owners were told", told())
 		}
-		if standing, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"]); err != nil ||
+		if standing, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"], 0); err != nil ||
 			standing != vote.Conflict || told() != 3 {
 			t.Errorf("checked it stands %s (%v), %d told", standing, err, told())
 		}
@@ -111,10 +111,10 @@ func TestAConflictIsTheOwnersBeforeAnybodyChecks(t *testing.T) {
 		if v := b.Voter("1-1-2"); v.Choice != vote.Oppose || v.Unconfirmed != 0 || v.OpenConflict != 0 {
 			t.Errorf("then it is %+v", v)
 		}
-		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"])
+		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], 0)
 		o.Refuses(err, ballot.ErrNothingWaiting, "")
 		b.WantMatters("paper_unconfirmed 1")
-		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-3"])
+		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-3"], 0)
 		o.Must(err)
 		if tally := b.Finish(); tally.Totals.Agree.Heads != 2 || tally.Totals.Oppose.Heads != 1 {
 			t.Errorf("counted as %+v", tally.Totals)
@@ -140,7 +140,7 @@ func TestABatchIsCheckedOneByOne(t *testing.T) {
 			t.Fatalf("%d wait: %+v", total, waiting)
 		}
 		checked, err := o.Ballots.ConfirmAll(o.Ctx, Colleague, b.Motion.ID,
-			[]string{b.Voters["1-1-3"], b.Voters["1-1-1"], b.Voters["1-1-2"], b.Voters["1-1-4"], "nobody"})
+			[]string{b.Voters["1-1-3"], b.Voters["1-1-1"], b.Voters["1-1-2"], b.Voters["1-1-4"], "nobody"}, 0)
 		o.Must(err)
 		for i, want := range []struct {
 			standing vote.Standing
@@ -178,9 +178,9 @@ func TestAScrutineerChecksPapersButNotTheOwn(t *testing.T) {
 		o.Must(o.Authority.RequireScrutineer(o.Ctx, one, b.Motion.ID))
 		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
 		b.WantPaperStatus("1-1-2", vote.Agree, vote.Unconfirmed, "")
-		_, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-1"])
+		_, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		standing, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-2"])
+		standing, err := o.Ballots.ConfirmPaper(o.Ctx, one, b.Motion.ID, b.Voters["1-1-2"], 0)
 		o.Must(err)
 		if standing != vote.Counted {
 			t.Errorf("it stands %s", standing)
@@ -254,9 +254,9 @@ func TestWhoTypedAPaperDoesNotCheckIt(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(3)...), Twice)
 		b.WantPaperStatus("1-1-2", vote.Agree, vote.Unconfirmed, "")
-		_, err := o.Ballots.ConfirmPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"])
+		_, err := o.Ballots.ConfirmPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-2"], 0)
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		standing, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"])
+		standing, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-2"], 0)
 		o.Must(err)
 		if standing != vote.Counted {
 			t.Errorf("it stands %s", standing)

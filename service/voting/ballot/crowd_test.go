@@ -327,7 +327,7 @@ func TestPhonesClerksAndReadersDoNotStandInEachOthersWay(t *testing.T) {
 					p.Reason = []string{"", "更正"}[i%2]
 					_, err := replica.Ballots.EnterPaper(o.Ctx, Clerk, p)
 					known(err)
-					_, err = replica.Ballots.ConfirmPaper(o.Ctx, Colleague, c.Motion.ID, c.Voters[at])
+					_, err = replica.Ballots.ConfirmPaper(o.Ctx, Colleague, c.Motion.ID, c.Voters[at], 0)
 					known(err)
 					_, err = replica.Tally(o.Ctx, c.Motion.ID)
 					known(err)

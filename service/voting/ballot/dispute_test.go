@@ -142,9 +142,9 @@ func TestASettlementWaitsForASecondPersonWherePapersDo(t *testing.T) {
 		if v := b.Voter("1-1-1"); standing != vote.Unconfirmed || v.InvalidReason != model.InvalidDisputed {
 			t.Errorf("it stands %s, counts as %s", standing, v.Choice)
 		}
-		_, err = o.Ballots.ConfirmPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-1"])
+		_, err = o.Ballots.ConfirmPaper(o.Ctx, Clerk, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Refuses(err, ballot.ErrOwnEntry, "")
-		standing, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"])
+		standing, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Must(err)
 		if v := b.Voter("1-1-1"); standing != vote.Counted || v.Choice != vote.Oppose {
 			t.Errorf("checked it stands %s, counts as %s", standing, v.Choice)

@@ -41,7 +41,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 				t.Errorf("%s: it stands %s, want %s", c.name, got, c.want)
 			}
 		}
-		if got, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-4"]); err != nil ||
+		if got, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-4"], 0); err != nil ||
 			got != vote.Unconfirmed {
 			t.Errorf("a check alone makes it %s, %v", got, err)
 		}
@@ -100,7 +100,7 @@ func TestALatePaperNeedsItsLineAndItsCheck(t *testing.T) {
 		line := b.Receive(2, "甲某", "乙某")
 		confirm := func(at string, want vote.Standing) {
 			t.Helper()
-			if got, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters[at]); err != nil || got != want {
+			if got, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters[at], 0); err != nil || got != want {
 				t.Errorf("confirmed it stands %s, %v; want %s", got, err, want)
 			}
 		}

@@ -207,7 +207,7 @@ func TestADoubleCheckedPaperCountsAfterAnotherPersonsWord(t *testing.T) {
 	EachRow(t, func(t *testing.T, o *Office) {
 		b := o.Open(o.Build(Flats(5)...), Twice)
 		confirm := func(who model.Caller, at string) (vote.Standing, error) {
-			return o.Ballots.ConfirmPaper(o.Ctx, who, b.Motion.ID, b.Voters[at])
+			return o.Ballots.ConfirmPaper(o.Ctx, who, b.Motion.ID, b.Voters[at], 0)
 		}
 		_, err := confirm(Colleague, "1-1-1")
 		o.Refuses(err, ballot.ErrNothingWaiting, "")
@@ -261,7 +261,7 @@ func TestAnAgentsPaperTypedAgainAfterItIsConfirmedIsTheSame(t *testing.T) {
 		b := o.Open(o.Build(Flats(1)...), Twice)
 		byAgent := func(p *ballot.Paper) { p.Channel, p.Proxy = vote.Proxy, Agent("某") }
 		b.Enter("1-1-1", vote.Oppose, byAgent)
-		_, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"])
+		_, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Must(err)
 		if got := b.Enter("1-1-1", vote.Oppose, byAgent); got != vote.Counted || len(b.VersionsOf("1-1-1")) != 2 {
 			t.Errorf("it stands %s, %d versions", got, len(b.VersionsOf("1-1-1")))

@@ -65,7 +65,7 @@ func TestWhereTwoCheckNobodyTakesBackTheirOwnEntry(t *testing.T) {
 			t.Errorf("%+v", v)
 		}
 		b.WantPaperStatus("1-1-1", vote.Agree, vote.Unconfirmed, "")
-		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"])
+		_, err = o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Must(err)
 		b.RetractAndWant(Colleague, "1-1-1", "")
 		b.Finish()

@@ -88,7 +88,7 @@ func TestAConfirmedPaperIsInTheNextTally(t *testing.T) {
 		if b.Count().Totals.Agree.Heads != 0 {
 			t.Error("it counts unconfirmed")
 		}
-		_, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"])
+		_, err := o.Ballots.ConfirmPaper(o.Ctx, Colleague, b.Motion.ID, b.Voters["1-1-1"], 0)
 		o.Must(err)
 		if b.Count().Totals.Agree.Heads != 1 {
 			t.Error("stale after a confirmation")

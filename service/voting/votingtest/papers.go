@@ -84,7 +84,7 @@ func (b *Meeting) CheckAllPapers() {
 	papers, _, err := b.Ballots.ListPendingPapers(b.Ctx, b.Motion.ID, ballot.PendingFilter{Unchecked: true}, 0, 1000)
 	b.Must(err)
 	for _, p := range papers {
-		_, err := b.Ballots.ConfirmPaper(b.Ctx, Colleague, b.Motion.ID, p.VoterID)
+		_, err := b.Ballots.ConfirmPaper(b.Ctx, Colleague, b.Motion.ID, p.VoterID, 0)
 		b.Must(err)
 	}
 }

@@ -115,7 +115,7 @@ async function finish(words: string, isSettled: boolean): Promise<void> {
 }
 
 async function confirm(): Promise<void> {
-  const params = { path: toPaper() }
+  const params = { path: toPaper(), query: { sheet: paper.value!.sheet ?? 1 } }
   const { standing } = await want(api.POST('/api/v1/staff/motions/{id}/ballots/{voter_id}/confirm', { params }))
   misread.delete(params.path.voter_id)
   shownScans.delete(params.path.voter_id) // a further sheet of hers may wait

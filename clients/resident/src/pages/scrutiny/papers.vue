@@ -102,7 +102,7 @@ function send() {
   if (verdict.value === 'differs') return void (amending.value = true)
   write.submit('您的核对', 'scrutiny/papers', 'post', '/api/v1/motions/{id}/confirmations', {
     path: { id: id.value },
-    body: { voter_ids: [voter] },
+    body: { voter_ids: [voter], sheet: paper.value.sheet ?? 1 },
   })
 }
 
