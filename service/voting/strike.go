@@ -51,8 +51,9 @@ func (s *Service) StrikeBallot(r *endings.Run, m *model.Motion, voterID string, 
 	return s.Ballots.RetractStruck(r.Tx, r.Caller.ID, voter, plan, reason)
 }
 
-// voidCurrentBallot voids a voter's ballot, and notifies the owners unless a paper takes its place. This cannot be
-// reverted, because the voiding becomes part of the vote's authenticated history.
+// voidCurrentBallot voids a voter's ballot, and notifies the owners unless a paper takes its place and no
+// ballot of theirs is lost. This cannot be reverted, because the voiding becomes part of the vote's authenticated
+// history.
 func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *model.RollVoter, ballotIDs []string,
 	reason string) error {
 	if err := s.Ballots.CheckAuthentic(r.Tx, voter); err != nil {
@@ -61,11 +62,11 @@ func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *mode
 	m.UpdatedAt = s.Now()
 	hadPendingPaper := voter.OpenConflict > 0 || voter.Unconfirmed > 0
 	voided := model.VoidedBallot{MotionID: m.ID, VoterID: voter.ID, Ref: voter.Ref, Reason: reason, VoidedAt: m.UpdatedAt}
-	hasPaper, err := s.Ballots.VoidStruck(r.Tx, voided, voter, ballotIDs)
+	voiding, err := s.Ballots.VoidStruck(r.Tx, voided, voter, ballotIDs)
 	if err != nil {
 		return err
 	}
-	if hasPaper {
+	if voiding.HasPaper {
 		r.Describe("作废本户在表决“%s”中的手机票，作废后不能恢复；本户的纸质票不受影响。结果公告写明作废", m.Title)
 	} else {
 		describeVoiding(r, m, hadPendingPaper)
@@ -74,8 +75,11 @@ func (s *Service) voidCurrentBallot(r *endings.Run, m *model.Motion, voter *mode
 	if err := s.RecordEvent(r.Ctx, r.Tx, r.Caller, m, event); err != nil {
 		return err
 	}
-	if err := motion.Save(r.Tx, m); err != nil || hasPaper {
+	if err := motion.Save(r.Tx, m); err != nil {
 		return err
+	}
+	if voiding.HasPaper && !voiding.HasLostOthers {
+		return nil
 	}
 	return s.notifyOfVoiding(r.Tx, m, voided)
 }

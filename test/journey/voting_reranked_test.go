@@ -160,3 +160,47 @@ func TestTheUpgradeRanksATenantWhoWasFoundBeforeIt(t *testing.T) {
 		b.wantSealed("0 1 0")
 	})
 }
+
+func TestAnEntryOutlastsAnImpostorsBallotAlsoWhereAnotherAccountHasVoted(t *testing.T) {
+	t.Parallel()
+	for _, steps := range []string{
+		"owner phone strike paper", "owner phone paper strike",
+		"wait phone strike accept", "wait accept phone strike",
+	} {
+		t.Run(steps, func(t *testing.T) {
+			eachHouseholds(t, func(t *testing.T, w *households) {
+				poll := w.put("变迁里", object{"paper_check": "single"})
+				waiting := &namesOnly{households: w, t: t, poll: poll}
+				stranger, binding := w.claim("stranger", 0, "甲", "phone", "verified")
+				var owner string
+				var applicant *answerer
+				for step := range strings.FieldsSeq(steps) {
+					w.Wait(time.Second)
+					switch step {
+					case "owner":
+						owner, _ = w.claim("owner", 0, "甲", "document", "verified")
+						w.cast(owner, poll, 0, "oppose").Want(200)
+					case "wait":
+						applicant = waiting.arrive(0, object{"name": inventedPerson("甲").name()})
+						applicant.choose("oppose")
+					case "accept":
+						waiting.decide("accept", "accepted", applicant)
+					case "phone":
+						w.cast(stranger, poll, 0, "agree").Want(200)
+					case "paper":
+						w.Put(w.clerk, staffAPI+w.ballotOf(poll, 0),
+							fields{"channel": "paper", "choice": "oppose", "signed_on": w.day(0)}).Want(200)
+					case "strike":
+						w.endBinding(binding, "not_the_person")
+						w.strikeTogether(w.second, w.wantDoubts("ballot impostor")...)
+						if owner != "" {
+							w.Get(owner, "/api/v1/inbox").Want(200).Has("请重新投一次")
+						}
+					}
+				}
+				w.closeAndVerify(poll)
+				w.wantChoices(poll, 0, 1)
+			})
+		})
+	}
+}

@@ -106,21 +106,12 @@ func (l *rollLine) takeOut(b *act) {
 	}
 }
 
-// void takes out a ballot from a phone, with all that it had replaced. The papers stay, unless another account has cast
-// too; then they must be typed again.
+// void takes out a ballot from a phone, with those of all other phones. The papers and accepted answers stay.
 func (l *rollLine) void() {
 	l.isVoided = true
-	sender := l.standing().by
-	keepsPapers := !slices.ContainsFunc(l.ballots, func(b *act) bool { return b.by != nil && b.by != sender && !b.isOut })
-	for _, b := range l.ballots {
-		if keepsPapers && b.sender() == nil {
-			continue
-		}
+	for _, b := range filter(l.ballots, func(b *act) bool { return b.by != nil }) {
 		b.isGone = true
 		b.isOut = true
-		if b.sender() == nil {
-			b.isRetracted = true
-		}
 	}
 }
 
