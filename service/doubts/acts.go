@@ -70,12 +70,16 @@ WHERE g.property_id IN @homes AND t.revoked_at IS NULL AND t.declined = 0`,
 
 const (
 	onBallot = "FROM ballots c WHERE c.motion_id = b.motion_id AND c.voter_id = b.voter_id AND c.confirms = b.version"
-	// isOthersSheet is the condition that the paper b is an invalid sheet, or a tenant's or relative's, beside an owner's
-	// sheet that counts. The owner is not asked about it, because denying it would put her own sheet in doubt too.
+	// isOthersSheet is the condition that the paper b is an invalid sheet, or a tenant's or relative's, beside a valid
+	// sheet of the owner, checked or not. The owner is not asked about it, because denying it would put her own sheet in
+	// doubt too.
 	isOthersSheet = `(b.staff_id <> '' AND (b.choice = 'invalid' OR b.relation IN ('tenant', 'family'))
-AND EXISTS (SELECT 1 FROM roll_voters sv CROSS JOIN ballots s ON s.motion_id = sv.motion_id AND s.voter_id = sv.id
-AND s.version = sv.current_version WHERE sv.motion_id = b.motion_id AND sv.id = b.voter_id AND s.staff_id <> ''
-AND s.word = '' AND s.relation = 'owner' AND s.sheet_number <> b.sheet_number AND s.choice <> 'invalid'))`
+AND EXISTS (SELECT 1 FROM ballots s WHERE s.motion_id = b.motion_id AND s.voter_id = b.voter_id
+AND s.relation = 'owner' AND s.sheet_number <> b.sheet_number AND s.choice <> 'invalid'
+AND s.version = (SELECT MAX(n.version) FROM ballots n WHERE n.motion_id = s.motion_id AND n.voter_id = s.voter_id
+  AND n.staff_id <> '' AND n.word = '' AND n.confirms = 0 AND n.sheet_number = s.sheet_number
+  AND NOT EXISTS (SELECT 1 FROM ballots c WHERE c.motion_id = n.motion_id AND c.voter_id = n.voter_id
+    AND c.confirms = n.version AND c.word = 'retract' AND c.standing = 'counted'))))`
 	// isCancelledOut is the condition that b is the latest version of a sheet, and that the voter's ballot is invalid
 	// because the sheets differ. Without one of them, another may count.
 	isCancelledOut = `(v.invalid_reason = 'spoiled' AND b.staff_id <> '' AND EXISTS (SELECT 1 FROM ballots n

@@ -280,6 +280,25 @@ func TestStruckSheetsStayTypedAndTheOwnersTrueSheetIsAnother(t *testing.T) {
 	})
 }
 
+func TestADenialLeavesAnInvalidSheetWhetherOrNotTheOwnersIsCheckedYet(t *testing.T) {
+	t.Parallel()
+	eachHouseholds(t, func(t *testing.T, w *households) {
+		owner, _ := w.claim("甲", 0, "甲", "document", "verified")
+		for _, isCheckedFirst := range []bool{true, false} {
+			b := w.openBox(t, fields{"paper_check": "double"})
+			check := func() { w.Post(w.second, staffAPI+b.path+"/confirm", nil).Want(200) }
+			b.enter("agree").Want(200)
+			if isCheckedFirst {
+				check()
+			}
+			b.enter("invalid", fields{"invalid_reason": "not_owner"}, asAnotherSheet).Want(200)
+			w.decideDoubt(w.second, w.deny(owner, b.motion, 0).Want(201).Text("id"), "struck").Want(200)
+			check()
+			b.wantSealed("0 0 1")
+		}
+	})
+}
+
 func TestAnAssemblysFurtherSheetIsTakenByDoorAndByCode(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
