@@ -82,7 +82,7 @@ func (w *world) importOldList() bool {
 
 func (w *world) correctHome() bool {
 	h, body := w.pickHome(), object{"reason": "核对产权证"}
-	if w.draw(2) == 0 {
+	if w.draw(2) == 0 || h.owners[0].hasTypedNumber { // only takeNumberBack changes a typed number
 		h.area++
 		body["area_m2"] = h.area
 	} else {
@@ -113,10 +113,10 @@ func (w *world) addHomeTo(s *stairwell) bool {
 	return true
 }
 
-// importForgottenHomes imports a list of a few new homes. That makes one proposal for each running vote.
+// importForgottenHomes imports a building that the list had left out. That makes one proposal for each running vote.
 func (w *world) importForgottenHomes() bool {
-	stairs := w.pickHome().stairwell
-	e := stairs.estate
+	e := w.pickHome().estate
+	stairs := &stairwell{estate: e, building: fmt.Sprint(w.next(), "栋"), unit: "1单元"}
 	var homes []*home
 	for range 2 + w.draw(2) {
 		homes = append(homes, w.newHome(stairs, w.newRoom()))
