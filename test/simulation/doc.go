@@ -79,7 +79,7 @@
 // correction that would join or part heads is refused. No
 // home moves to another stairwell or is retired while somebody unverified has answered for it, a buyer does nothing
 // before his sale is entered, and no home of an odd list is sold. No number is marked as wrong, and one that was taken
-// back is not typed again. Nobody answers its surveys. Whether voided ballots leave an election undetermined is the one
+// back is not typed again. Nobody answers its surveys. Whether voided or spoiled ballots leave an election undetermined is the one
 // answer that the model takes from the server.
 //
 // # Running it

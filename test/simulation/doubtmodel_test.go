@@ -216,7 +216,18 @@ func (v *vote) isChallenged() bool {
 			without.roll[h] = &rollLine{area: line.area}
 		}
 	}
-	return !v.isUpheld && (v.hasPassed() || v.undetermined) && with.hasPassed() != without.hasPassed()
+	return !v.isUpheld && (v.hasPassed() || v.undetermined) && with.readOutcome() != without.readOutcome()
+}
+
+// readOutcome returns the verdict of the counted and the spoiled ballots alone.
+func (v *vote) readOutcome() string {
+	switch {
+	case v.hasPassed() != v.countWithSpoiled().hasPassed():
+		return "undetermined"
+	case v.hasPassed():
+		return "passed"
+	}
+	return "not_passed"
 }
 
 // caveat says why a sealed outcome does not stand.

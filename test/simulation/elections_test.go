@@ -46,9 +46,9 @@ func (w *world) addCandidates(body object, v *vote) {
 
 // checkElected: whoever has the majority by heads and by area is elected, unless the candidacy was struck.
 func (w *world) checkElected(v *vote, tally answer) {
-	// The model does not work out whether voided ballots could change who is elected.
-	hasVoided := slices.ContainsFunc(v.listLines(), func(l *rollLine) bool { return l.isVoided })
-	v.undetermined = hasVoided && tally.text("outcome") == "undetermined"
+	// The model does not work out whether voided or spoiled ballots could change who is elected.
+	isArguable := slices.ContainsFunc(v.listLines(), func(l *rollLine) bool { return l.isVoided || l.isCancelledOut() })
+	v.undetermined = isArguable && tally.text("outcome") == "undetermined"
 	allHeads, allArea := v.count("agree", "oppose")
 	for i, choice := range []string{"agree", "agree", "oppose"} {
 		got := tally.by("options", "code")[fmt.Sprint("c", i)]

@@ -119,7 +119,7 @@ type vote struct {
 	replaces     *vote
 	sealed       int // its place among the seals; 0 while it runs
 	annulled     bool
-	undetermined bool // the voided ballots could turn the verdict
+	undetermined bool // spoiled or voided ballots could turn the verdict
 	bundle       []byte
 	candidacies  []*act
 	isUpheld     bool   // against the ballots struck so far
@@ -137,8 +137,8 @@ func (v *vote) count(choices ...string) (heads, area int) {
 }
 
 func (v *vote) hasQuorum() bool {
-	heads, area := v.count("agree", "oppose")
-	allHeads, allArea := v.count("agree", "oppose", "")
+	heads, area := v.count("agree", "oppose", "abstain")
+	allHeads, allArea := v.count("agree", "oppose", "abstain", "")
 	return 3*heads >= 2*allHeads && (v.kind == "willingness" || 3*area >= 2*allArea)
 }
 
@@ -154,7 +154,7 @@ func (v *vote) hasPassed() bool {
 		return false
 	}
 	yes, yesArea := v.count("agree")
-	no, noArea := v.count("oppose")
+	no, noArea := v.count("oppose", "abstain")
 	if v.kind == "willingness" {
 		return yes >= 2*no
 	}
@@ -173,10 +173,28 @@ func (v *vote) countWithVoided(choice string) *vote {
 	return &with
 }
 
-// couldTurn reports whether the voided ballots, whose choices nobody knows, could turn the verdict.
+// countWithSpoiled returns the vote as it would be if the homes whose sheets cancel out had abstained.
+func (v *vote) countWithSpoiled() *vote {
+	with := *v
+	with.roll = maps.Clone(v.roll)
+	for h, line := range v.roll {
+		if line.isCancelledOut() {
+			with.roll[h] = &rollLine{area: line.area, ballots: []*act{{choice: "abstain"}}}
+		}
+	}
+	return &with
+}
+
+// couldTurn reports whether spoiled ballots, or voided ones whose choices nobody knows, could turn the verdict.
 func (v *vote) couldTurn() bool {
-	return v.countWithVoided("agree").hasPassed() != v.hasPassed() ||
-		v.countWithVoided("oppose").hasPassed() != v.hasPassed()
+	for _, reading := range []*vote{v, v.countWithSpoiled()} {
+		for _, other := range []*vote{reading, reading.countWithVoided("agree"), reading.countWithVoided("oppose")} {
+			if other.hasPassed() != v.hasPassed() {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // hasEnded reports whether a decision was annulled or replaced.
