@@ -188,7 +188,7 @@ func (w *world) listAnyTimeMoves(v *vote) []move {
 			w.retractAccepted)
 	}
 	return append(moves, anyVote(w.recordDeath), anyVote(w.approveHeir), anyVote(w.takeBack), anyVote(w.denyBeforeSeal),
-		anyVote(w.decideSomeDoubt), w.proposeEnding)
+		anyVote(w.denyBeforeSeal), anyVote(w.decideSomeDoubt), w.proposeEnding)
 }
 
 // changeRegister adds, imports, retires or corrects homes.

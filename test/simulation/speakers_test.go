@@ -148,7 +148,8 @@ func (w *world) signAsTenant(v *vote) {
 	}
 }
 
-// answerAndSignOtherwise has an owner leave a waiting answer, and then sign the opposite.
+// answerAndSignOtherwise has an owner leave a waiting answer, and then sign the opposite. Half of the time a clerk
+// types her number next.
 func (w *world) answerAndSignOtherwise(v *vote) {
 	h := w.pickUnanswered(v)
 	if h == nil {
@@ -157,6 +158,9 @@ func (w *world) answerAndSignOtherwise(v *vote) {
 	a := w.applyAsOwner(v, h, h.owners[0])
 	w.wait(time.Second)
 	w.enterPaper(v, h, opposites[a.choice], w.today())
+	if w.draw(2) == 0 {
+		w.verifyByNumber(v)
+	}
 }
 
 // sellAndAnswer sells a home, for which both its seller and its buyer then leave a waiting answer.
