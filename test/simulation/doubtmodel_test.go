@@ -35,6 +35,7 @@ type act struct {
 	isGone   bool // lapsed or voided
 	isStruck bool
 	isDenied bool
+	covered  []*act   // the voter's earlier papers, which its denial covers too
 	decided  []string // the causes of its decided doubts
 }
 
@@ -179,6 +180,34 @@ func (d *doubt) decide(outcome string) {
 		a.decided = append(a.decided, d.cause)
 		if outcome == "struck" {
 			a.strike()
+		}
+		if d.cause == "denied" {
+			a.decideCovered(outcome)
+		}
+	}
+}
+
+// coverEarlier notes what a denial covers: all that staff entered for the voter and have not ruled on, except a tenant's
+// sheet beside an owner's that counts.
+func (a *act) coverEarlier() {
+	if a.line == nil {
+		return
+	}
+	isOwnersSheet := a.line.standing() == a && a.sender() == nil && a.isOfOwner()
+	a.covered = filter(a.line.listValid(), func(b *act) bool {
+		isBeside := isOwnersSheet && b.isOfTenant
+		return b != a && b.isPaper() && !isBeside && !slices.Contains(b.decided, "denied")
+	})
+}
+
+// decideCovered extends the ruling on a denial to the papers that it covers. One that was denied itself stays a doubt.
+func (a *act) decideCovered(outcome string) {
+	for _, b := range a.covered {
+		if outcome == "struck" {
+			b.strike()
+		}
+		if !b.isDenied {
+			b.decided = append(b.decided, "denied")
 		}
 	}
 }

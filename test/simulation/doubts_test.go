@@ -115,7 +115,9 @@ func (w *world) proposeEnding(v *vote) {
 func isDeniable(a *act) bool {
 	isEntered := a.isPaper() && a.kind != "top_up" && a.home.oddity == nil
 	isAmongSeveral := a.line != nil && a.line.hasSeveral
-	return isEntered && !isAmongSeveral && a.isInEffect() && !a.isOverwritten() && !a.isDenied
+	hasSuccessor := a.isOverwritten() || a.line != nil && a.line.pending != nil && a.line.pending != a
+	wasDenied := a.isDenied || slices.Contains(a.decided, "denied")
+	return isEntered && !isAmongSeveral && a.isInEffect() && !hasSuccessor && !wasDenied
 }
 
 // findEntry returns the id under which an undenied paper is listed among its home's entries.
@@ -176,6 +178,7 @@ func (w *world) deny(fits func(*act) bool) bool {
 		}
 	}
 	w.require(paper.isDenied, "nobody could deny %+v", paper)
+	paper.coverEarlier()
 	return true
 }
 
