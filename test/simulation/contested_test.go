@@ -153,7 +153,7 @@ func (w *world) holdContest() {
 	papers := []move{onVote(w.typePaper), onVote(w.typePaper), onVote(w.typePaper), onVote(w.logPapers),
 		onVote(w.checkPaper), onVote(w.retractPaper)}
 	if !v.takesAnswers() {
-		papers = append(papers, onVote(w.typeFurtherSheet), onVote(w.typeFurtherSheet))
+		papers = append(papers, w.handInTwice, w.handInTwice)
 	}
 	if v.isPrinted && w.draw(2) == 0 { // none comes back
 		papers = nil
@@ -199,7 +199,7 @@ func (w *world) changeRegister(*vote) {
 
 func (w *world) listOpenMoves(v *vote) []move {
 	moves := []move{anyVote(w.bind), anyVote(w.cast), anyVote(w.cast), anyVote(w.grant), w.enterProxy, w.enterProxy,
-		w.typeWrongNumber, w.castAsListed, w.passDay}
+		w.typeWrongNumber, w.takeNumberBack, w.castAsListed, w.passDay}
 	if v.isPoll() {
 		moves = append(moves, w.castAgainstPaper, w.castAgainstPaper, w.castAsTenant, w.signAsTenant)
 	}
@@ -263,6 +263,14 @@ func (w *world) endContest(v *vote) {
 	for _, h := range w.homes {
 		w.checkOwners(h)
 		w.checkHome(h)
+	}
+}
+
+// handInTwice types a further sheet. If no home is ready for one, it types and checks a first.
+func (w *world) handInTwice(v *vote) {
+	if !w.typeFurtherSheet(v) && w.typePaper(v) {
+		w.checkPaper(v)
+		w.typeFurtherSheet(v)
 	}
 }
 
