@@ -199,7 +199,7 @@ type sums struct {
 
 // computePledgeState computes a pledge's status and amounts from its payments and refunds. A lift share that a home has
 // signed for stays binding until the pledge ends, even after a full refund. On any other pledge, nothing is owed after
-// a full refund.
+// a full refund, unless the home promises a collection's amount anew: the refund ended its earlier promise.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, Leaving: got.leaving,
 		Pledged: sumParts(parts), LapsesIf: lapsesIf(p)}
@@ -210,8 +210,9 @@ func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planSt
 	} else if !st.Ended {
 		st.NotAsked = state.findNotAsked(p)
 	}
+	isStillOwed := !st.Ended && (signed || p.Promised > 0)
 	switch {
-	case got.in > 0 && left == 0 && (st.Ended || !signed):
+	case got.in > 0 && left == 0 && !isStillOwed:
 		st.Status = StatusRefunded
 	case p.Stage == model.PledgeWithdrawn:
 		st.Status, st.RefundDue = StatusWithdrawn, max(left, 0)

@@ -38,9 +38,13 @@ func (w *world) addAskedHome(p *pot, h *home) *stake {
 
 func (w *world) promiseAmount() bool {
 	s, a := w.pickHolder(func(s *stake) bool { return s.pot.isCollecting() && hasToCome(s) })
-	if s == nil {
-		return false
+	if s != nil {
+		w.promiseFor(s, a)
 	}
+	return s != nil
+}
+
+func (w *world) promiseFor(s *stake, a *account) {
 	request := "PUT /collections/" + s.pot.id + "/pledges/" + s.home.id
 	w.expect("collection_amount_changed", w.try(a.token, request, object{"amount_fen": s.amount + 1}))
 	w.must(a.token, request, object{"amount_fen": s.amount})
@@ -49,7 +53,6 @@ func (w *world) promiseAmount() bool {
 		endActs(s.listActs("pledge"))
 		w.addAct(&act{kind: "pledge", home: s.home, stake: s, by: a, fen: s.amount})
 	}
-	return true
 }
 
 // lapsePromises ends what those who have left a home promised to running collections.

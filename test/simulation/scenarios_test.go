@@ -187,3 +187,19 @@ func TestWhoeverRestoresAHomeProposesItsCorrectionAndCannotApplyIt(t *testing.T)
 		w.expect("own_correction", w.try(w.street, apply, nil))
 	})
 }
+
+func TestAHomeThatPromisesAgainAfterAFullRefundIsAskedToPay(t *testing.T) {
+	play(t, func(w *world) {
+		w.collect(w.estates[0], "per_home")
+		s := w.pickStake(func(s *stake) bool { return s.pot.isCollecting() && s.amount > 0 })
+		owner := w.bindOwner(s.home, s.home.owners[0])
+		w.promiseFor(s, owner)
+		w.move(s, s.amount)
+		w.move(s, -s.amount)
+		w.checkOwnMoney(owner)
+
+		w.promiseFor(s, owner)
+		bill := w.get(owner.token, "/me/home").by("payments", "pledge_id")[s.pledge]
+		w.expectFigures(bill, map[string]int{"to_come_fen": s.amount}, s)
+	})
+}
