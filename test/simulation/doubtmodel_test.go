@@ -188,12 +188,12 @@ func (d *doubt) decide(outcome string) {
 }
 
 // coverEarlier notes what a denial covers: all that staff entered for the voter and have not ruled on, except a tenant's
-// sheet beside an owner's that counts.
+// sheet beside an owner's.
 func (a *act) coverEarlier() {
 	if a.line == nil {
 		return
 	}
-	isOwnersSheet := a.line.standing() == a && a.sender() == nil && a.isOfOwner()
+	isOwnersSheet := a.sender() == nil && a.isOfOwner()
 	a.covered = filter(a.line.listValid(), func(b *act) bool {
 		isBeside := isOwnersSheet && b.isOfTenant
 		return b != a && b.isPaper() && !isBeside && !slices.Contains(b.decided, "denied")
