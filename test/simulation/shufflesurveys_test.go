@@ -158,6 +158,9 @@ func (s *shuffledSurvey) finish(r *replay) {
 	r.refuseWaitingAnswers("survey_id=" + r.ids[s])
 	r.must(r.clerk, "POST "+s.path(r)+"/close", nil)
 	results := r.must(r.clerk, "GET "+s.path(r)+"/results", nil)
+	if results.number("base") == 0 || results.number("responses") == 0 {
+		r.t.Fatalf("no figures: %s", results)
+	}
 	r.noteFigures(s.name, results.object, "base", "responses", "response_rate", "channels", "suppressed",
 		"phones_left_out", "lacks_rate", "questions", "consent")
 	if s.name != "anonymous" {
