@@ -10,8 +10,8 @@ import (
 // number and the estate's name are not part of the building's label. All other words are: 东区1栋, 附1栋, 40号院1栋.
 
 const (
-	roadNumber    = `[0-9` + Numerals + `]+(?:-[0-9]+)?号院?`
-	road          = `(?:[^临沿](?:[路街巷弄]|大道|胡同)(?:[东南西北中]段)?)`
+	roadNumber    = `[甲乙丙]?[0-9` + Numerals + `]+(?:-[0-9]+)?号(?:附[0-9]+号|之[` + Numerals + `])?院?`
+	road          = `(?:[^临沿](?:[路街巷弄]|大道|胡同)(?:[东南西北中0-9` + Numerals + `]段)?(?:[东南西北]侧|以[东南西北]|交[叉汇][口处])?)`
 	genericEnding = `(?:职工)?(?:小区|家属[院区楼]|宿舍[楼区]?|生活区|住宅[区楼]|大院|公寓)`
 	addressMarks  = "-,、/_·. "
 )
@@ -23,9 +23,14 @@ var (
 	toRoad        = regexp.MustCompile(`^.*` + road + `(?:` + roadNumber + `)?`)
 	// toEstate matches up to the end of a name that looks like an estate's. A name of two characters, such as 梅苑 or
 	// 北院, is a part of an estate.
-	toEstate          = regexp.MustCompile(`^.*(?:..` + genericEnding + `|[^号区期园苑]{2}(?:[院苑园村庄城庭府邸湾局厂校]|广场|大厦))`)
-	endsGenerically   = regexp.MustCompile(genericEnding + `$`)
-	beginsGenerically = regexp.MustCompile(`^` + genericEnding)
+	toEstate        = regexp.MustCompile(`^.*(?:..` + genericEnding + `|[^号区期园苑]{2}(?:[院苑园村庄城庭府邸湾局厂校学]|广场|大厦))`)
+	endsGenerically = regexp.MustCompile(genericEnding + `$`)
+	// closesName matches what may follow an estate's name and belongs to no building: )小区 or 院内.
+	closesName = regexp.MustCompile(`^[)”"》:]*(?:` + genericEnding + `)?(?:院?内|院)?`)
+	// continuesName matches words that make another name of the same beginning: 文化路 does not name 文化小区.
+	continuesName = regexp.MustCompile(`^(?:[东南西北中]?[路街巷]|大道|胡同|社区|[镇乡学]|花园|家园|新村)`)
+	// garden matches a name such as 牡丹苑, which is a part of an estate unless it is the estate's own.
+	garden            = regexp.MustCompile(`^..[苑园]$`)
 	beginsWithBracket = regexp.MustCompile(`^\([^()]{3,}\)`)
 	// usualPart matches the words by which headings tell buildings of one number apart.
 	usualPart  = regexp.MustCompile(`^(?:(?:[0-9A-Z` + Numerals + sides + `前后新老]+号?[区期院]|[附新老旧` + sides + `]|[0-9A-Z]+)-?)+$`)
@@ -64,10 +69,16 @@ func ParseAddress(estate, building, unit, room string) Address {
 func BuildingAtSite(site, building string) string { return Building(site + building) }
 
 // IsSameSite reports whether two sites are one, of which one may be written more fully.
-func IsSameSite(a, b string) bool { return strings.HasSuffix(a, b) || strings.HasSuffix(b, a) }
+func IsSameSite(a, b string) bool { return includesSite(a, b) || includesSite(b, a) }
 
-// IsRoadNumber reports whether a site ends with a number in a road.
-func IsRoadNumber(site string) bool { return site != "" && toRoadNumber.FindString(site) == site }
+func includesSite(full, short string) bool {
+	full = strings.TrimSuffix(dropGenericEnding(full), "院")
+	short = strings.TrimSuffix(dropGenericEnding(short), "院")
+	if strings.HasSuffix(short, "号") { // 15号附1号 is another site than 15号
+		return strings.HasSuffix(full, short)
+	}
+	return strings.Contains(full, short)
+}
 
 // ShortenBuilding returns a building's label without the words before its number: 1栋 for 东区1栋. Releases up to 0.8.0
 // stored that label for an address in one cell.
@@ -96,7 +107,11 @@ func cutSite(words, estate string) (site, part string) {
 		return strings.Trim(site, addressMarks), strings.TrimLeft(after, addressMarks)
 	}
 	words = dropDistrict(words)
-	site = max(toRoad.FindString(words), toEstate.FindString(words)) // the longer one
+	name := toEstate.FindString(words)
+	if estate != "" && garden.MatchString(name) {
+		name = ""
+	}
+	site = max(toRoad.FindString(words), name) // the longer one
 	if end := strings.Trim(words, addressMarks); utf8.RuneCountInString(end) > 1 && strings.HasSuffix(estate, end) {
 		site = words // 40号院 in the estate 文化路40号院
 	}
@@ -115,10 +130,10 @@ func cutEstate(words, estate string) (before, after string, isNamed bool) {
 			continue
 		}
 		after = words[at+len(name):]
-		if strings.IndexAny(after, "路街巷") == 0 { // 文化路 does not name 文化小区
+		if name != estate && continuesName.MatchString(after) {
 			continue
 		}
-		after = beginsGenerically.ReplaceAllString(after, "")
+		after = closesName.ReplaceAllString(after, "")
 		return words[:at], beginsWithBracket.ReplaceAllString(after, ""), true
 	}
 	return "", "", false

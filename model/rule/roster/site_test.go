@@ -36,6 +36,20 @@ func TestOnlyTheDistrictTheRoadAndTheEstateFallAwayFromABuilding(t *testing.T) {
 		{"粮食局家属院", "金沙县粮食局职工宿舍1栋", "1栋", ""},
 		{"桃试路102号（财税宿舍）", "财税宿舍1栋", "1栋", ""},
 		{"海试家园", "别试小区西区1栋", "西区1栋", "别试小区"},
+		{"海试家园", "牡丹苑1栋", "牡丹苑1栋", ""},
+		{"海试家园", "人民路二段15号1栋", "1栋", "人民路二段15号"},
+		{"海试家园", "文化路15号附1号1栋", "1栋", "文化路15号附1号"},
+		{"海试家园", "文化路甲15号1栋", "1栋", "文化路甲15号"},
+		{"海试家园", "文化路东侧1栋", "1栋", "文化路东侧"},
+		{"海试家园", "文化路与建设路交叉口1栋", "1栋", "文化路与建设路交叉口"},
+		{"海试家园", "文化路15号（海试家园）1栋", "1栋", "文化路15号"},
+		{"海试家园", "“海试家园”小区1栋", "1栋", ""},
+		{"海试家园", "海试家园院内1栋", "1栋", ""},
+		{"文化路15号", "文化路15号院1号楼", "1栋", ""},
+		{"东风小区", "东风社区1栋", "1栋", ""},
+		{"建设小区", "建设大道15号1栋", "1栋", "建设大道15号"},
+		{"阳光小区", "阳光花园1栋", "1栋", "阳光花园"},
+		{"一中家属院", "第一中学1栋", "1栋", "第一中学"},
 		{"海试家园东区", "海试家园东区1栋", "1栋", ""},
 	} {
 		want := Address{Home{c.building, "1单元", "101"}, c.site}
@@ -67,6 +81,17 @@ func TestAHeadingKeepsTheUsualWordsOfItsBuilding(t *testing.T) {
 	} {
 		if got, ok := Section("", heading); !ok || got.Building != want {
 			t.Errorf("%s names %v, want %s", heading, got, want)
+		}
+	}
+}
+
+func TestOneSiteMayBeWrittenMoreFully(t *testing.T) {
+	for sites, want := range map[[2]string]bool{
+		{"文化路15号", "文化路15号院"}: true, {"文化路15号", "鼓场文化路15号"}: true, {"文化路", "文化路15号"}: true,
+		{"粮食局", "粮食局家属院"}: true, {"文化路15号", "文化路17号"}: false, {"文化路15号", "文化路15号附1号"}: false,
+	} {
+		if IsSameSite(sites[0], sites[1]) != want || IsSameSite(sites[1], sites[0]) != want {
+			t.Errorf("%v are one site: want %v", sites, want)
 		}
 	}
 }

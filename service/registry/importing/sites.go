@@ -42,18 +42,17 @@ func (l *line) withBuilding(label string) *line {
 }
 
 // findStoredSites prefixes the site to a row's building where the registry shows that it is needed: the building is
-// stored with that prefix, or the stored building of its number was listed under another number of a road, and with
-// other owners.
+// stored with that prefix, or the stored building of its number was listed at another site, and with other owners.
 func (s *estateImport) findStoredSites() {
 	isElsewhere := map[string]bool{}
 	hasSameOwner := map[string]bool{}
 	for _, l := range s.site.lines {
 		h := s.stock.homes[l.homeKey()]
-		if h == nil || !l.hasUnusedSite() || h.LabelPrinted == l.printed || !rule.IsRoadNumber(l.site) {
+		if h == nil || !l.hasUnusedSite() || h.LabelPrinted == l.printed {
 			continue
 		}
 		stored := s.readPrinted(h).Site
-		if rule.IsRoadNumber(stored) && !rule.IsSameSite(stored, l.site) {
+		if stored != "" && !rule.IsSameSite(stored, l.site) {
 			isElsewhere[l.place.Building] = true
 			hasSameOwner[l.place.Building] = hasSameOwner[l.place.Building] || s.sharesOwner(l, h)
 		}
