@@ -1,6 +1,7 @@
 package surveys
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -171,8 +172,14 @@ func listHomesToAsk(tx *gorm.DB, v *model.Survey, estateID string) ([]model.Surv
 	return store.All[model.SurveyHome](tx, "the homes to ask in survey "+v.ID, query, v.ID, estateID, place)
 }
 
-// dropHome takes a home out of a survey. Its response goes to its history.
+// dropHome takes a home out of a survey. Its response goes to its history, and words with an undecided danger stay a
+// task as unread ones.
 func (s *Service) dropHome(tx *gorm.DB, v *model.Survey, home string) error {
+	was, err := store.One[doorAnswer](tx, "the danger of a home of survey "+v.ID,
+		"SELECT danger_at FROM survey_homes WHERE survey_id = ? AND property_id = ?", v.ID, home)
+	if err != nil {
+		return err
+	}
 	const drop = "DELETE FROM survey_homes WHERE survey_id = ? AND property_id = ?"
 	if err := store.Exec(tx, "drop a home of survey "+v.ID, drop, v.ID, home); err != nil {
 		return err
@@ -181,6 +188,7 @@ func (s *Service) dropHome(tx *gorm.DB, v *model.Survey, home string) error {
 	if err != nil || row.ID == "" {
 		return err
 	}
+	row.UnreadSince = cmp.Or(row.UnreadSince, was.DangerAt)
 	if err := s.archiveResponse(tx, v, row, nil); err != nil {
 		return err
 	}

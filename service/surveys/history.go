@@ -28,7 +28,7 @@ func (s *Service) updateHistory(tx *gorm.DB, v *model.Survey, earlier, row *mode
 	if err != nil {
 		return err
 	}
-	if !isRepeat {
+	if !isRepeat || row.Channel == model.SurveyByPhone { // Only the later phone answer may come into doubt.
 		return s.archiveResponse(tx, v, earlier, row)
 	}
 	if row.Channel == model.SurveyAtDoor {

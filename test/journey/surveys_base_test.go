@@ -133,3 +133,17 @@ func TestAtTheUpgradeARunningConsentSurveyGetsItsForgottenHomesAndAClosedOneStay
 		e.wantConsentCount(closed, "0 0 6")
 	})
 }
+
+func TestAnUndecidedDangerStaysListedWhenItsHomeLeavesAConsentSurvey(t *testing.T) {
+	t.Parallel()
+	eachRemarkDesk(t, func(t *testing.T, d *remarkDesk) {
+		questions := append([]object{consentAndRate[0]}, remarkQuestions...)
+		d.id = d.survey("变迁里", object{"by_door": true, "questions": questions})
+		d.typeRemark(0, "owner", gasRemark)
+		d.markRead(d.list())
+		d.wantTasks("survey_remarks", "0")
+		d.Do("PATCH", d.clerk, staffHomes+d.home(0), object{"use": "storage", "reason": "是储藏室"}).Want(200)
+		d.list().Has(gasRemark)
+		d.wantTasks("survey_remarks", "1")
+	})
+}

@@ -318,3 +318,29 @@ func TestAnAnswerWithoutAnyQuestionAnsweredIsRefusedOnEveryWayIn(t *testing.T) {
 		}
 	})
 }
+
+func TestAnImpostorsAnswerStaysInASurveyThatEndedBeforeTheUpgrade(t *testing.T) {
+	t.Parallel()
+	eachConsentDesk(t, func(t *testing.T, d *consentDesk) {
+		d.answer(d.bind("impostor", d.home(0), "owner"), true).Want(200)
+		d.close().Want(200)
+		d.exec("UPDATE surveys SET ended_uncounted = 1")
+		d.expose(0)
+		d.wantConsentCount(d.id, "1 1 7")
+	})
+}
+
+func TestASellersAnswerCountsIfOnlyItsRepetitionCameAfterTheSale(t *testing.T) {
+	t.Parallel()
+	eachConsentDesk(t, func(t *testing.T, d *consentDesk) {
+		d.id = d.survey("变迁里", object{"questions": consentAndRate, "closes_at": d.Now().Add(9 * 24 * time.Hour)})
+		seller := d.bind("seller", d.home(0), "owner")
+		d.answer(seller, true).Want(200)
+		d.Wait(3 * 24 * time.Hour)
+		d.logStaffIn()
+		d.answer(seller, true).Want(200)
+		d.sellDaysAgo(0, 1)
+		d.strikeTogether(d.second, d.wantDoubts("answer not_entitled")...)
+		d.wantConsentCount(d.id, "1 1 7")
+	})
+}
