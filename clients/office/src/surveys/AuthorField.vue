@@ -42,6 +42,7 @@ input {
   width: auto;
   height: auto;
   min-height: 0;
-  margin-block: 0;
+  margin-top: 0;
+  margin-bottom: 0;
 }
 </style>
