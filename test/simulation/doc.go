@@ -76,11 +76,10 @@
 // Its votes have no relatives, representatives other than heirs, scrutineers, co-owners' disputes, extensions or
 // outages, and no paper that conflicts with a phone ballot of its own rank. No sheet is an agent's or is corrected, a
 // home's second sheet never equals its first, and neither is then denied or retracted. No receipt line is struck. A
-// correction that would join or part heads is refused. No
-// home moves to another stairwell or is retired while somebody unverified has answered for it, a buyer does nothing
-// before his sale is entered, and no home of an odd list is sold. No number is marked as wrong, and one that was taken
-// back is not typed again. Nobody answers its surveys. Whether voided or spoiled ballots leave an election undetermined is the one
-// answer that the model takes from the server.
+// correction that would join or part heads is refused. No home moves to another stairwell or is retired while somebody
+// unverified has answered for it, a buyer does nothing before his sale is entered, and no home of an odd list is sold.
+// No number is marked as wrong, and one that was taken back is not typed again. Nobody answers its surveys. Whether
+// voided or spoiled ballots leave an election undetermined is the one answer that the model takes from the server.
 //
 // # Running it
 //
