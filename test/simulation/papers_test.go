@@ -56,7 +56,10 @@ func (w *world) tryPaper(paper *act) bool {
 	paper.isUnlogged = isClosed(v) && paper.receipt == nil
 	w.addBallot(paper)
 	isWarned := entered.by("warnings", "code")["not_entitled"] != nil
-	w.require(paper.choice == "invalid" || isWarned != paper.wasEntitled(), "the warning on %+v: %s", paper, entered)
+	isDoubted := slices.ContainsFunc(v.acts, func(a *act) bool { // this sheet, or another of the home
+		return a.line == line && a.isPaper() && slices.Contains(a.listOpenCauses(), "not_entitled")
+	})
+	w.require(isWarned == isDoubted, "the warning on %+v: %s", paper, entered)
 	return true
 }
 
