@@ -224,8 +224,11 @@ test('a death that awaits its colleague, and a line that is to be struck, are fi
   await call(community, 'PUT', `${vote.path}/ballots/${voter.voter_id}`, YES)
   const homePath = '/properties/' + voter.properties[0].id
   const { home } = await call(street, 'GET', homePath + '/page')
-  const death = { owner_id: home.owners[0].id, on: '2020-01-01', reason: '死亡证明' }
-  await call(community, 'POST', homePath + '/deaths', death)
+  // A paper is in doubt only if nobody was left to sign it.
+  const enterDeath = ({ id }) =>
+    call(community, 'POST', homePath + '/deaths', { owner_id: id, on: '2020-01-01', reason: '死亡证明' })
+  await call(street, 'POST', `/endings/${(await enterDeath(home.owners[0])).id}/confirm`)
+  await enterDeath(home.owners[1])
   await waitUntil(vote.closes_at)
   await logBox(vote, 3)
 

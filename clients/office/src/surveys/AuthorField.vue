@@ -24,7 +24,7 @@ const relation = defineModel<'' | keyof typeof RELATIONS>({ required: true })
   flex-wrap: wrap;
   align-items: center;
   gap: 0 8px;
-  min-height: 36px;
+  min-height: 32px;
   border-radius: var(--radius);
   font-size: 14px;
 }

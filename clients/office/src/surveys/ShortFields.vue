@@ -34,7 +34,7 @@ const answers = defineModel<Answers>({ required: true })
   flex-wrap: wrap;
   align-items: center;
   justify-content: flex-end;
-  gap: 7px 12px;
+  gap: 4px 12px;
 }
 .paper-row {
   display: flex;
@@ -79,7 +79,7 @@ const answers = defineModel<Answers>({ required: true })
   flex: auto;
   align-items: center;
   justify-content: center;
-  height: 36px;
+  height: 32px;
   padding: 0 12px;
   border: 1px solid transparent;
   border-radius: var(--radius);

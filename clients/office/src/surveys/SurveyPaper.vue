@@ -198,7 +198,7 @@ defineExpose({ pick, clear, chosen, correct: (door: Door) => run(() => correct(d
   align-items: center;
   gap: 4px 12px;
   min-height: 46px;
-  margin: -4px 0 10px;
+  margin: -4px 0 6px;
 }
 .door-line label {
   display: flex;
@@ -239,6 +239,6 @@ fieldset {
   margin-bottom: 10px;
 }
 .go {
-  padding: 8px 32px;
+  padding: 6px 32px;
 }
 </style>
