@@ -9,8 +9,10 @@ import (
 
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/way"
+	"gongdi/service/voting/ballot"
 	"gongdi/service/voting/motion"
 	"gongdi/service/waiting/answercount"
 )
@@ -81,7 +83,8 @@ WHEN m.kind = 'willingness' AND e.invalid_reason = 'late' AND e.cast_at < m.clos
 WHEN ` + motion.AwaitsReceipt + ` THEN '` + string(way.ReceiptMissing) + `'
 WHEN v.unconfirmed > 0 AND NOT ` + motion.LacksReceipt + ` THEN '` + string(way.PaperUnconfirmed) + `'
 WHEN ` + motion.SheetsDiffer + ` THEN '` + string(way.SheetsDiffer) + `'
-ELSE '' END AS code
+ELSE '' END AS code, EXISTS (SELECT 1 FROM ballots x WHERE x.motion_id = v.motion_id AND x.voter_id = v.id
+  AND x.sheet_number > 0) AS has_several
 FROM roll_voters v CROSS JOIN motions m ON m.id = v.motion_id
 CROSS JOIN ballots e ON e.motion_id = v.motion_id AND e.voter_id = v.id
   AND e.version = CASE WHEN ` + motion.CameLate + " AND " + motion.SheetsDiffer + ` THEN v.open_conflict
@@ -96,6 +99,39 @@ WHERE motion_id IN ? AND status = 'proposed' ORDER BY proposed_at, id`
 type pendingPaper struct {
 	MotionID, VoterID, Label, StaffID string
 	Code                              way.MatterCode
+	HasSeveral                        bool // the voter has further sheets
+	Sheet                             int
+}
+
+// readPendingPapers returns the rows of pendingPapers, with one for each pending sheet of a voter who has several.
+func readPendingPapers(db *gorm.DB, motionIDs []string) (papers []pendingPaper, _ error) {
+	homes, err := store.All[pendingPaper](db, "the pending papers of votes", pendingPapers, motionIDs)
+	if err != nil {
+		return nil, err
+	}
+	for _, p := range homes {
+		var sheets []model.Ballot
+		isPending := p.Code == way.ReceiptMissing || p.Code == way.PaperUnconfirmed
+		if isPending && p.HasSeveral {
+			if sheets, err = ballot.ListPendingSheets(db, p.MotionID, p.VoterID); err != nil {
+				return nil, err
+			}
+		}
+		if len(sheets) < 2 {
+			papers = append(papers, p)
+			continue
+		}
+		for _, b := range sheets {
+			p.Sheet = b.Sheet()
+			p.StaffID = b.StaffID
+			p.Code = way.PaperUnconfirmed
+			if b.Unlogged {
+				p.Code = way.ReceiptMissing
+			}
+			papers = append(papers, p)
+		}
+	}
+	return papers, nil
 }
 
 // unfinishedWork holds the stored facts from which one vote's open matters follow.
@@ -123,9 +159,9 @@ func readUnfinishedWork(db *gorm.DB, now time.Time, votes ...*model.Motion) (map
 	if err != nil {
 		return nil, err
 	}
-	var pending []pendingPaper
-	if err := db.Raw(pendingPapers, ids).Scan(&pending).Error; err != nil {
-		return nil, fmt.Errorf("list the pending papers of %d votes: %w", len(ids), err)
+	pending, err := readPendingPapers(db, ids)
+	if err != nil {
+		return nil, err
 	}
 	var corrections []model.RollCorrection
 	if err := db.Raw(proposedCorrections, ids).Scan(&corrections).Error; err != nil {
@@ -181,16 +217,17 @@ func (w unfinishedWork) listMatters(m *model.Motion, now time.Time) way.Matters 
 
 func (w unfinishedWork) gatherPapers(code way.MatterCode) way.Matter {
 	matter := way.Matter{Code: code}
-	voters := map[string]bool{}
+	sheets := map[motion.VoterSheet]bool{}
 	for _, p := range w.pending {
 		if p.Code != code {
 			continue
 		}
-		voters[p.VoterID] = true
+		sheets[motion.VoterSheet{VoterID: p.VoterID, SheetNumber: p.Sheet}] = true
 		matter.Homes = append(matter.Homes, p.Label)
 		matter.StaffIDs = slicex.AppendNew(matter.StaffIDs, p.StaffID)
 	}
-	matter.Count = len(voters)
+	matter.Count = len(sheets)
+	matter.Homes = slices.Compact(matter.Homes)
 	return matter
 }
 

@@ -148,9 +148,9 @@ func TestAnOwnersSecondSheetCountsAsTypedAndTakesItsOwnPlaceOnTheLine(t *testing
 		voter, _ := homeOf(w.voters(b.motion)[0])
 		attach := fmt.Sprint(decisionPath, b.motion, "/receipts/", b.log(2, inTime)["receipt_id"], "/papers")
 		w.Post(w.clerk, attach, fields{"voter_ids": []string{voter, voter}}).Want(200)
-		for sheet := 1; sheet <= 3; sheet++ {
-			b.wantMatters("paper_unconfirmed 1")
-			w.Get(w.second, staffMotion(b.motion)+"/papers").Has(fmt.Sprintf(`"sheet":%d`, sheet))
+		for checked, sheet := range []int{3, 1, 2} {
+			b.wantMatters(fmt.Sprint("paper_unconfirmed ", 3-checked))
+			w.Get(w.second, staffMotion(b.motion)+"/papers?voter_id="+voter).Has(fmt.Sprintf(`"sheet":%d`, sheet))
 			confirm := fmt.Sprint(staffAPI, b.path, "/confirm?sheet=", sheet)
 			w.Post(w.second, confirm, nil).Want(200).Has(`"standing":"counted"`)
 			w.Post(w.second, confirm, nil).Code(409, "nothing_to_confirm") // from a stale page

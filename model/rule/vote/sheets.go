@@ -62,6 +62,19 @@ func (l *Ledger) editSheet(number int) *Sheet {
 	return &l.sheets[i]
 }
 
+// ListPending returns each sheet's version that awaits its second check, or else its receipt log entry. A sheet that
+// came late waits for nothing.
+func (l Ledger) ListPending() (pending []Entry) {
+	for _, s := range l.sheets {
+		if s.Waiting.Version > 0 {
+			pending = append(pending, s.Waiting)
+		} else if s.Unlogged.Version > 0 && s.Unlogged.Reason != Late {
+			pending = append(pending, s.Unlogged)
+		}
+	}
+	return pending
+}
+
 // DifferingSheets returns the valid sheets of the highest rank, in the order of their versions, while they differ and
 // nobody has decided between them. Until then the first of them stands in for the ballot, and the vote is not sealed.
 func (l Ledger) DifferingSheets() []Entry {

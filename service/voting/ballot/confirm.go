@@ -10,6 +10,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -83,17 +84,19 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 	if err != nil {
 		return "", err
 	}
-	waiting := &versions[row.Unconfirmed-1]
-	if sheet > 0 && waiting.Sheet() != sheet { // A colleague has checked that one meanwhile.
+	pending := listPendingVersions(versions, ledger, row)
+	at := slices.IndexFunc(pending, func(b *model.Ballot) bool { return sheet == 0 || b.Sheet() == sheet })
+	if at < 0 { // A colleague has checked that sheet meanwhile.
 		return "", ErrNothingWaiting
 	}
+	waiting := pending[at]
 	if row.InvalidReason == model.InvalidDisputed && waiting.Word != vote.Settle {
 		return "", ErrBallotDisputed
 	}
 	if err := mayCheck(tx, caller, waiting, w.now); err != nil {
 		return "", err
 	}
-	if unlogged := ledger.Unlogged(); unlogged.Version == waiting.Version && !unlogged.Double {
+	if unlogged := ledger.Sheet(waiting.SheetNumber).Unlogged; unlogged.Version == waiting.Version && !unlogged.Double {
 		return vote.Unconfirmed, nil // Only the receipt log entry is missing.
 	}
 	b, told := newDecisionOn(waiting, row, w.now), row.OpenConflict == waiting.Version
@@ -108,6 +111,25 @@ func (s *Service) confirmPaper(ctx context.Context, tx *gorm.DB, caller model.Ca
 		}
 	}
 	return b.Standing, s.Audit.RecordOn(ctx, tx, caller, model.CheckPaper, &w.Motion, "confirm", "")
+}
+
+// listPendingVersions returns a voter's pending version, which she must have, and then those of her other sheets.
+func listPendingVersions(versions []model.Ballot, ledger vote.Ledger, row *model.RollVoter) []*model.Ballot {
+	first := &versions[row.Unconfirmed-1]
+	pending := []*model.Ballot{first}
+	for _, e := range ledger.ListPending() {
+		if e.Sheet != first.SheetNumber {
+			pending = append(pending, &versions[e.Version-1])
+		}
+	}
+	return pending
+}
+
+// ListPendingSheets returns the versions of a voter's sheets that await their second check or their receipt log entry.
+func ListPendingSheets(db *gorm.DB, motionID, voterID string) ([]model.Ballot, error) {
+	versions, err := readBallots(db, motionID, voterID)
+	pending := replayVersions(versions).ListPending()
+	return slicex.Map(pending, func(e vote.Entry) model.Ballot { return versions[e.Version-1] }), err
 }
 
 // mayCheck returns ErrOwnEntry if the caller may not make the second check (复核) of a paper ballot. That is so if the
@@ -143,7 +165,7 @@ type WaitingPaper struct {
 // PendingFilter narrows the list of pending paper ballots.
 type PendingFilter struct {
 	Unchecked bool   `query:"unchecked" doc:"leaves out the papers that lack only their entry in the receipt log (收票登记)"`
-	VoterID   string `query:"voter_id" maxLength:"64" doc:"returns only this voter's paper"`
+	VoterID   string `query:"voter_id" maxLength:"64" doc:"returns only this voter's papers, one for each sheet"`
 }
 
 // ListPendingPapers returns a page of a motion's pending paper ballots, in door-to-door order. They await their second
@@ -174,20 +196,34 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f Pend
 		if err != nil {
 			return nil, 0, err
 		}
-		b := &versions[v.Unconfirmed-1]
-		scans, err := scanIDs(db, b)
-		if err != nil {
-			return nil, 0, err
+		pending := listPendingVersions(versions, ledger, &v)
+		if f.VoterID == "" {
+			pending = pending[:1]
 		}
-		answers, err := s.Surveys.AnswersOnForm(db, b.FormID)
-		if err != nil {
-			return nil, 0, err
+		for i, b := range pending {
+			paper, err := s.describeWaiting(db, b, ledger)
+			if err != nil {
+				return nil, 0, err
+			}
+			paper.Building = v.Building
+			paper.Unit = v.Unit
+			paper.Properties = properties[v.ID]
+			paper.Sheets = len(listSheets(versions))
+			if i == 0 || paper.LacksCheck || !f.Unchecked {
+				out = append(out, paper)
+			}
 		}
-		out = append(out, WaitingPaper{
-			Ballot: *b, Scans: scans, LacksReceipt: ledger.Unlogged().Version == v.Unconfirmed, Building: v.Building,
-			Unit: v.Unit, Properties: properties[v.ID], Answers: answers,
-			LacksCheck: waitsOf(b, ledger).CheckMissing, Sheets: len(listSheets(versions)),
-		})
 	}
-	return out, total, nil
+	return out, max(total, int64(len(out))), nil
+}
+
+func (s *Service) describeWaiting(db *gorm.DB, b *model.Ballot, ledger vote.Ledger) (paper WaitingPaper, err error) {
+	paper.Ballot = *b
+	paper.LacksReceipt = ledger.Sheet(b.SheetNumber).Unlogged.Version == b.Version
+	paper.LacksCheck = waitsOf(b, ledger).CheckMissing
+	if paper.Scans, err = scanIDs(db, b); err != nil {
+		return paper, err
+	}
+	paper.Answers, err = s.Surveys.AnswersOnForm(db, b.FormID)
+	return paper, err
 }

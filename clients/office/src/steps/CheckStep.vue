@@ -137,9 +137,13 @@ function noteRetraction(): Promise<void> {
 
 const decide = useAction((decision: () => Promise<void>) => decision())
 
+let sheets: Waiting[] = [] // those of the open door that she may check
+
 const checker: Checker = {
   async open(line: Line): Promise<void> {
-    const [found] = (await loadWaiting({ voter_id: line.voter_id })).items
+    const { items } = await loadWaiting({ voter_id: line.voter_id })
+    sheets = items.filter((one) => !one.own)
+    const found = sheets[0] ?? items[0]
     const label = line.properties[0]!.label
     if (found?.own) throw new Refusal(409, 'own_entry', `${label}是您录入的，请同事登录核对。`)
     const isTyped = !!line.paper_state && line.paper_state !== 'retracted'
@@ -157,6 +161,8 @@ const checker: Checker = {
       answers,
       sensitive_consents: consents ?? undefined,
     }
+    // She may hold any of the home's sheets, unless she reads one from its scan.
+    if (!showsScans.value) paper.value = sheets.find((one) => !differenceInWords(one, reading, line)) ?? paper.value
     const entered = differenceInWords(paper.value!, reading, line)
     if (entered) difference.value = { entered, read: differenceInWords(reading, paper.value!, line), reading }
     else await confirm()
@@ -218,7 +224,7 @@ defineExpose({ openVoter: (voterId: string) => form.value?.openVoter(voterId) })
       >
         <template v-if="paper" #correction>
           <span class="soft">
-            · {{ paper.sheet ? `这一户有几张，现在核对第 ${paper.sheet} 张：` : '' }}{{ fullDay(paper.signed_on)
+            · {{ paper.sheet ? `这一户有几张，第 ${paper.sheet} 张是` : '' }}{{ fullDay(paper.signed_on)
             }}{{ paper.relation === 'owner' ? '' : CODES.relation[paper.relation] }}签名
           </span>
           <button type="button" class="link" @click="isRetracting = true">录错撤回</button>
