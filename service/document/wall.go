@@ -287,6 +287,7 @@ func (r *Result) listPeculiarities() (notes []string) {
 		{r.Doubts.StruckLater > 0, fmt.Sprintf("封存后有票被作废（%d张），所列票数未减", r.Doubts.StruckLater)},
 		{len(r.Doubts.Challenges) > 0, "封存后作废的票足以改变结论"},
 		{len(r.Corrections) > 0, "名册发布后有更正"},
+		{len(r.JoinedLate) > 0, fmt.Sprintf("%d%s房屋在截止后才补入名册，未能参加", len(r.JoinedLate), r.homeUnit())},
 		{len(r.RefusedCorrections) > 0, "名册与房屋登记有差异，经复核未予更正"},
 		{len(r.Unconfirmed)+len(r.Unlogged) > 0, "有纸质票未计入"},
 		{r.Doubts.LeftOut != "", r.Doubts.LeftOut},

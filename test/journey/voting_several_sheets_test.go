@@ -127,6 +127,10 @@ func TestTheSellersBallotStandsBesideTheBuyersInvalidSheetAndALateOne(t *testing
 		w.Wait(2 * time.Minute)
 		b.enter("invalid", fields{"invalid_reason": "late"}, asAnotherSheet).Want(200).Has(`"late":true`)
 		b.wantSheets("1 owner counted, 2 owner invalid, 3 owner unconfirmed")
+		entries := staffMotion(b.motion) + "/entries"
+		wantAt(t, w.Get(w.clerk, entries), true, "items", 0, "scan_missing")
+		w.Post(w.clerk, staffAPI+b.path+"/scans", fields{"file_ids": []string{w.paperPicture(t)}}).Want(204)
+		w.Get(w.clerk, entries).Lacks("scan_missing")
 		w.Get(seller, ownEntries).Want(200).Has(`"says":"同意"`, `"total":1`)
 		b.wantSealed("1 0 0")
 	})

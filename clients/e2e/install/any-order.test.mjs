@@ -149,11 +149,11 @@ test('a sale with both papers and a forgotten home give the count by hand', asyn
   await press('复核无误，更正')
   await press('出结果')
   await press('出结果', dialog)
-  await page.getByRole('heading', { name: /^未/ }).waitFor()
+  await page.getByRole('heading', { name: '未通过', exact: true }).waitFor()
+  await page.getByText('5 张纸质票没有照片').waitFor()
   await inspect(page, 'any-order-result')
 
-  const { outcome, roll, participating, agree, invalid } = await asClerk('GET', `/motions/${vote.id}/tally`)
-  assert.notEqual(outcome, 'passed')
+  const { roll, participating, agree, invalid } = await asClerk('GET', `/motions/${vote.id}/tally`)
   assert.deepEqual(
     [roll, participating, agree, invalid].map(({ heads, area_m2 }) => [heads, area_m2]),
     [
@@ -167,5 +167,5 @@ test('a sale with both papers and a forgotten home give the count by hand', asyn
   await press('公示', dialog)
   const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
   assert.match(sheet, /630\.00.*400\.00/)
-  assert.match(sheet, /截止后才补入名册、未能参加的房屋.{0,3}1/)
+  assert.match(sheet, /1套房屋在截止后才补入名册，未能参加/)
 })

@@ -37,10 +37,12 @@ AND b.proof <> 'accepted' AND NOT EXISTS (` + decisionOnIt + "s.word = 'retract'
 	// SheetsEntered is the SQL expression for the number of sheets that have been entered. It ignores papers that were
 	// retracted or marked as handed in late.
 	SheetsEntered = "(SELECT COUNT(DISTINCT CONCAT(b.voter_id, ' ', b.sheet_number)) " + papersEntered + ")"
-	// LatestPaper is the SQL expression for the version number of the last paper ballot entered for voter v, or NULL.
-	// It ignores papers that were retracted or marked as handed in late.
-	LatestPaper = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id)"
-	// LatestOfSheet is like LatestPaper, for the sheet of the ballot version with alias p.
+	// LeadingPaper is the SQL expression for the version number of voter v's paper ballot that is pending, or else of
+	// the one that counts, or else of the last one; or NULL. It ignores papers that were retracted or handed in late.
+	LeadingPaper = "COALESCE((SELECT MAX(b.version) " + papersEntered + ` AND b.voter_id = v.id
+AND b.version IN (v.unconfirmed, v.open_conflict, v.current_version)), (SELECT MAX(b.version) ` + papersEntered +
+		" AND b.voter_id = v.id))"
+	// LatestOfSheet is the SQL expression for the last such version of the sheet of the ballot version with alias p.
 	LatestOfSheet = "(SELECT MAX(b.version) " + papersEntered + " AND b.voter_id = v.id" +
 		" AND b.sheet_number = p.sheet_number)"
 )
