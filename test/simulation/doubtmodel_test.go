@@ -20,6 +20,8 @@ type act struct {
 	stake *stake // the money that rests on it
 	fen   int    // what a top-up or a pledge to a collection agrees to
 
+	isOnJoining bool // a signature on the version that admits a joiner
+
 	line        *rollLine // of a ballot, like the rest of this group
 	choice      string
 	at          time.Time // when it was stored

@@ -155,6 +155,12 @@ func (s *stake) positionInLift() position {
 // isUnsigned reports whether a home's signature on the version last in force was struck.
 func (s *stake) isUnsigned() bool { return s.isStruck || s.signedOnlyJoining && !s.pot.hasJoined() }
 
+// hasEarlierSignature reports whether a home's last signature from before a joining was not struck. It may have lapsed.
+func (s *stake) hasEarlierSignature() bool {
+	earlier := filter(s.acts, func(a *act) bool { return a.kind == "signature" && !a.isOnJoining })
+	return len(earlier) > 0 && !earlier[len(earlier)-1].isStruck
+}
+
 // signedFor is the most that a home's signature binds it to. What it got of a struck joiner's money is no debt.
 func (s *stake) signedFor() int {
 	switch {

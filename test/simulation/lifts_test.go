@@ -91,10 +91,12 @@ func (w *world) signShares(p *pot, shares ...*stake) {
 				s.keptBy = nil
 			}
 		}
-		s.signedOnlyJoining = s.signedOnlyJoining || s.isStruck && p.joiner != nil
+		if s.isStruck && p.joiner != nil && !s.hasEarlierSignature() {
+			s.signedOnlyJoining = true
+		}
 		s.isLapsed = false
 		s.isStruck = false
-		w.addAct(&act{kind: "signature", home: s.home, plan: p.id, stake: s})
+		w.addAct(&act{kind: "signature", home: s.home, plan: p.id, stake: s, isOnJoining: p.joiner != nil})
 		w.makeDue(s)
 	}
 	p.followAgreement()

@@ -203,3 +203,23 @@ func TestAHomeThatPromisesAgainAfterAFullRefundIsAskedToPay(t *testing.T) {
 		w.expectFigures(bill, map[string]int{"to_come_fen": s.amount}, s)
 	})
 }
+
+func TestAHomeWhoseFirstSignatureOnlyLapsedOwesItsShareWhenItSignsAgain(t *testing.T) {
+	playOnLift(t, func(w *world, p *pot) {
+		s := p.shares()[0]
+		for p.joiner == nil {
+			w.joinLater()
+		}
+		w.strikeAct(w.denyLastSignature(p.joiner))
+		w.annulVoteOf(p)
+		w.move(s, -100_00) // so its first signature stays lapsed
+		w.revert(p.annulment)
+		w.signShares(p, s)
+		w.strikeAct(w.denyLastSignature(s))
+		w.signShares(p, s)
+
+		w.settle(p, 300_000_00)
+		w.require(s.signedFor() > 0, "%v is bound by no signature", s)
+		w.checkPot(p)
+	})
+}
