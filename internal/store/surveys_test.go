@@ -38,7 +38,8 @@ func TestMigrationMarksTheAnonymousSurveysThatHaveEnded(t *testing.T) {
 				v.OpensAt = past.Add(-time.Hour)
 				v.Unit = model.PerHousehold
 				v.AudienceType = model.ToEstate
-				must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Omit("anonymous_yes_counts").Create(&v).Error }))
+				later := []string{"anonymous_yes_counts", "has_papers", "ended_uncounted"}
+				must(store.Tx(ctx, db, func(tx *gorm.DB) error { return tx.Omit(later...).Create(&v).Error }))
 			}
 			must(store.Migrate(ctx, db))
 			var got []string

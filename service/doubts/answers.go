@@ -11,14 +11,15 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/registry"
 	"gongdi/service/surveys"
 )
 
 const (
 	// lostBinding is the SQL condition that b is a binding of the account that gave the survey response r on its phone,
 	// and is no longer verified. Only such a phone answer can be in doubt.
-	lostBinding = `b.resident_id = r.resident_id AND b.property_id = r.property_id AND b.status <> 'verified'
-AND r.entry_id <> ''`
+	lostBinding = `b.resident_id = r.resident_id AND b.property_id = r.property_id AND r.entry_id <> ''
+AND ` + registry.UnverifiedBinding
 
 	// answersOfHomes selects the responses of the given homes to standalone surveys that may be denied or doubted. A
 	// paper bears no day of signing, so no sale or death puts it in doubt.

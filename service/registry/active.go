@@ -19,6 +19,9 @@ const ActiveBinding = activeUntil + "?)"
 
 const activeUntil = "b.status = 'verified' AND (b.until_at IS NULL OR b.until_at > "
 
+// UnverifiedBinding is the SQL condition that a binding, aliased b, waits for a clerk or has ended.
+const UnverifiedBinding = "b.status <> 'verified'"
+
 // ActiveBindings is an SQL subquery of the bindings (绑定) of residents to homes that are currently in force. Use it
 // instead of the bindings table when deciding rights, so that an ended binding grants none. Its one argument is the
 // current time.
