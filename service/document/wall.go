@@ -276,6 +276,9 @@ func (w wall) drawFigureRow(name string, cells ...string) {
 // annex explains each.
 func (r *Result) listPeculiarities() (notes []string) {
 	hasLot := func(q Result) bool { return q.Selection.lotText() != "" }
+	isTurned := func(q Result) bool {
+		return len(r.Corrections) > 0 && !q.isAssembly() && q.Selection == nil && q.Uncorrected != q.Outcome
+	}
 	for _, p := range []struct {
 		applies bool
 		words   string
@@ -287,6 +290,7 @@ func (r *Result) listPeculiarities() (notes []string) {
 		{r.Doubts.StruckLater > 0, fmt.Sprintf("封存后有票被作废（%d张），所列票数未减", r.Doubts.StruckLater)},
 		{len(r.Doubts.Challenges) > 0, "封存后作废的票足以改变结论"},
 		{len(r.Corrections) > 0, "名册发布后有更正"},
+		{isTurned(*r) || slices.ContainsFunc(r.Questions, isTurned), "按发布时的名册计算，结论不同"},
 		{len(r.JoinedLate) > 0, fmt.Sprintf("%d%s房屋在截止后才补入名册，未能参加", len(r.JoinedLate), r.homeUnit())},
 		{len(r.RefusedCorrections) > 0, "名册与房屋登记有差异，经复核未予更正"},
 		{len(r.Unconfirmed)+len(r.Unlogged) > 0, "有纸质票未计入"},

@@ -123,3 +123,13 @@ func TestHomesInAShortenedBuildingDoNotDouble(t *testing.T) {
 		}
 	})
 }
+
+func TestAZoneOfAStoredEstateIsNoNewEstate(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		o.sendList("海试家园", oneCellHeadings+"@东区1栋1单元101,70,赵甲,")
+		o.sendList("", oneCellHeadings+"海试家园东区1栋1单元101,75,赵甲,|海试家园西区1栋1单元101,80,钱乙,")
+		if got := o.describeHomes("海试家园"); got != "东区1栋1单元101=75 西区1栋1单元101=80" {
+			t.Error(got)
+		}
+	})
+}

@@ -167,5 +167,6 @@ test('a sale with both papers and a forgotten home give the count by hand', asyn
   await press('公示', dialog)
   const sheet = (await download(page, '打印结果公示')).replace(/\s/g, '')
   assert.match(sheet, /630\.00.*400\.00/)
+  assert.match(sheet, /按发布时的名册计算，结论不同/)
   assert.match(sheet, /1套房屋在截止后才补入名册，未能参加/)
 })

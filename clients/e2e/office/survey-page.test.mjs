@@ -133,6 +133,20 @@ test('a paper is typed after the close, and the dissatisfied stand before the fi
   await page.getByRole('row', { name: /^这次改造总体 1 1 1 1 1 0 .*40.00% 2\/5 户 60.00$/ }).waitFor()
 })
 
+test('digits answer the questions of a long form, and never go to its door', async () => {
+  const long = await publish('satisfaction')
+  const { page } = await at('community', long + '?do=enter_papers')
+  await waitForDoor(page)
+  await page.keyboard.type('1-1-101\n')
+  await waitForKeys(page)
+  await page.keyboard.type('22')
+  await page.keyboard.press('Control+Enter')
+  await page.getByRole('button', { name: '撤回1栋1单元101' }).waitFor()
+  const { answers } = await call(token, 'GET', `${long}/responses/${estate.homes[0].id}`)
+  assert.equal(Object.keys(answers).length, 2)
+  await call(token, 'POST', long + '/close')
+})
+
 test('a long anonymous survey takes a paper, and Page Down leads on', async () => {
   const other = await publish('satisfaction_short', { unit: 'person' })
   const long = await publish('satisfaction', { anonymous: true })

@@ -181,8 +181,13 @@ func estateOfAddress(address string, stored []string) string {
 		s = inStreet.ReplaceAllString(s, "")
 	}
 	p, _ := estateIn(s, stored)
+	if whole := endsInZone.ReplaceAllString(p.estate, ""); isStored(whole, stored) && !isStored(p.estate, stored) {
+		return whole // the zone is a part of its buildings' labels
+	}
 	return p.estate
 }
+
+var endsInZone = regexp.MustCompile(`[A-Z0-9东南西北]区$`)
 
 var atBuilding = regexp.MustCompile(`(?:第?[0-9A-Za-z一二三四五六七八九十甲乙丙丁]+(?:-[0-9]+)?(?:栋|幢|号楼|#楼|#|座)|` +
 	`[0-9]+-[0-9]+-[0-9]|[0-9一二三四五六七八九十]+单元).*$`)

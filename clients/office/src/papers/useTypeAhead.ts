@@ -1,6 +1,6 @@
 import { nextTick, onMounted, onUnmounted, ref, type Ref } from 'vue'
 
-const TAKES_KEYS = 'input:not([type=radio]), textarea, select, dialog, [role=radiogroup], [role=group]'
+const TAKES_KEYS = 'input:not([type=radio]), textarea, select, dialog, [role=radiogroup], [role=group], [data-keys]'
 const RESUMES = /^(Arrow.*|Backspace|Delete|Home|End|Tab|Escape)$/
 
 /**

@@ -36,7 +36,7 @@ const PAGE_SIZE = 200
 const OUTCOMES = {
   counted: '核对成功，已计入。',
   invalid: '核对成功，按无效票处理。',
-  conflict: '已核对，待业主确认，尚未计入。',
+  conflict: '已核对。与这一户的另一张票不一致，还须确认以哪张为准。',
   unconfirmed: '已核对，但缺少收票登记，尚未计入。',
 }
 const { id } = props.motion

@@ -1,4 +1,5 @@
 <script setup lang="ts">
+import { onMounted } from 'vue'
 import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { count } from '../words'
@@ -8,6 +9,7 @@ import { unitOf, type Results, type Survey } from './survey'
 const props = defineProps<{ survey: Survey; results: Results; refresh: () => Promise<void> }>()
 defineEmits<{ close: [] }>()
 const isFinal = props.survey.anonymous || props.survey.questions.some((question) => question.consent)
+onMounted(props.refresh) // a colleague may have typed since
 
 async function close(): Promise<void> {
   await want(api.POST('/api/v1/staff/surveys/{id}/close', { params: { path: { id: props.survey.id } } }))
