@@ -115,7 +115,7 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 
 // readWritten returns a Remark for every response to a survey, even a response without free text or a satisfaction
 // grade. It also returns a Remark without text for every home that has not responded. An unverified resident's
-// undecided answer is included only if it mentions a danger (险情), and a replaced response only if its words were unread.
+// undecided answer is included only if it mentions a danger (险情), and a replaced one only if its words were unread.
 // A non-empty home limits the result to that home.
 func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
 	waiting, err := s.ReadWaiting(db, surveyID)

@@ -33,7 +33,8 @@ var (
 	garden            = regexp.MustCompile(`^..[苑园]$`)
 	beginsWithBracket = regexp.MustCompile(`^\([^()]{3,}\)`)
 	// usualPart matches the words by which headings tell buildings of one number apart.
-	usualPart  = regexp.MustCompile(`^(?:(?:[0-9A-Z` + Numerals + sides + `前后新老]+号?[区期院]|[附新老旧` + sides + `]|[0-9A-Z]+)-?)+$`)
+	usualPart = regexp.MustCompile(`^(?:(?:[0-9A-Z` + Numerals + sides + `前后新老]+号?[区期院]|` +
+		`[附新老旧` + sides + `]|[0-9A-Z]+)-?)+$`)
 	shortLabel = regexp.MustCompile(`^.*?(` + buildingNumber + `)$`)
 )
 

@@ -29,7 +29,7 @@ var (
 
 // ConfirmPaper records the second check (复核) of an entered paper ballot, made by another staff member or by a
 // scrutineer (监票人) of the motion. A ballot entered after voting closed counts only once the log of received paper
-// ballots (收票登记) also covers it. sheet is the voter's sheet that the checker has seen, from 1, or 0 for whichever waits.
+// ballots (收票登记) also covers it. sheet is the one that the checker has seen, from 1, or 0 for whichever waits.
 func (s *Service) ConfirmPaper(ctx context.Context, caller model.Caller, motionID, voterID string,
 	sheet int) (vote.Standing, error) {
 	return motion.ChangeVotes(ctx, s.Base, motionID, func(tx *gorm.DB) (vote.Standing, error) {
