@@ -223,3 +223,32 @@ func TestAHomeWhoseFirstSignatureOnlyLapsedOwesItsShareWhenItSignsAgain(t *testi
 		w.checkPot(p)
 	})
 }
+
+func TestTheOfficesChoiceBetweenSheetsOutlastsAnImpostorsBallot(t *testing.T) {
+	for _, stands := range []string{"paper", "neither"} {
+		t.Run(stands, func(t *testing.T) {
+			play(t, func(w *world) {
+				h := w.pickHome()
+				p := w.openPoll(h.estate)
+				w.enterPaper(p, h, "agree", w.today())
+				w.enterPaper(p, h, "oppose", w.today())
+				line := p.roll[h]
+				line.isSettled = true
+				decision := object{"stands": stands}
+				if stands == "paper" {
+					decision["sheet"] = 2
+					line.laterSheet = line.ballots[1]
+				}
+				w.must(w.second, "POST "+p.path()+"/ballots/"+line.voter+"/conflict", decision)
+
+				impostor := w.bindOwner(h, h.owners[0])
+				w.castFor(impostor, p)
+				w.endAsImpostor(impostor)
+				w.strikeAct(line.standing())
+				open := w.get(w.street, p.path()).list("open_matters")
+				w.require(len(open) == 0, "the sheets have been compared: %v", open)
+				w.seal(p)
+			})
+		})
+	}
+}

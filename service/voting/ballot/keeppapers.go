@@ -41,7 +41,7 @@ func (s *Service) VoidStruck(tx *gorm.DB, voided model.VoidedBallot, row *model.
 	for _, b := range versions {
 		isGone := retracted[b.Version] || slices.Contains(struckEarlier, b.Version)
 		isPaper := isPaperEntry(&b) && !isGone
-		isAboutPaper := renumbered[b.Confirms] > 0 && isOfficeDecision(&b)
+		isAboutPaper := renumbered[b.Confirms] > 0 && isOfficeDecision(&b, stored)
 		if !isPaper && !isAboutPaper {
 			continue
 		}
@@ -78,8 +78,13 @@ func canKeepPapers(versions []model.Ballot, ballotIDs []string) bool {
 	})
 }
 
-// isOfficeDecision reports whether b is a paper's second check, the loss of its receipt line, or a change of its rank.
-func isOfficeDecision(b *model.Ballot) bool {
+// isOfficeDecision reports whether b is a paper's second check, the loss of its receipt line, a change of its rank, or
+// the office's decision between sheets that differ among the stored versions. A decision from a phone may be the
+// impostor's.
+func isOfficeDecision(b *model.Ballot, stored []model.Ballot) bool {
+	if b.Word == vote.Choose || b.Word == vote.Neither {
+		return b.StaffID != "" && len(replayVersions(stored).DifferingSheets()) > 0
+	}
 	isCheck := b.Word == vote.Ballot && !entryOf(b).ConfirmedByOwner
 	return isCheck || b.Word == vote.Strike || b.Word == vote.Rerank
 }
