@@ -118,6 +118,11 @@ func (l *rollLine) void() {
 // isOfOwner reports whether there is a ballot, and an owner or somebody in her right gave it.
 func (a *act) isOfOwner() bool { return a != nil && !a.isOfTenant }
 
+// looksLike reports whether another ballot is a sheet of the same rank, choice and day.
+func (a *act) looksLike(other *act) bool {
+	return other.sender() == nil && other.isOfTenant == a.isOfTenant && other.choice == a.choice && other.day == a.day
+}
+
 // isReplaced reports whether a ballot neither counts nor could yet.
 func (a *act) isReplaced() bool {
 	l := a.line
@@ -161,6 +166,7 @@ func (a *act) mayCount() bool {
 	if from == nil || from.person == nil { // a clerk vouches for a paper, and for a name that no list has
 		return true
 	}
-	// An inheritance that is taken back makes a doubt, which a poll does not wait for and the street may let stand.
-	return a.line.belongsTo(from.person) || from.person.neverOwned && !a.wasEntitled()
+	// An inheritance that is taken back makes a doubt, and so does a found tenant. The street may let that stand.
+	isNoOwner := from.person.neverOwned || from.person.isTenant
+	return a.line.belongsTo(from.person) || isNoOwner && len(a.decided) > 0
 }

@@ -31,6 +31,9 @@ func (w *world) tryPaper(paper *act) bool {
 	body["signed_on"] = paper.day
 	// Unless the clerk says that it is a further sheet, a tenant's is refused after the owner's answer.
 	isOutranked := paper.isOfTenant && line.hasOwnersAnswer() && !paper.isFurther
+	if isOutranked && slices.ContainsFunc(line.listValid(), paper.looksLike) { // it would be that sheet typed again
+		return false
+	}
 	if len(line.ballots) > 0 && !isOutranked {
 		body["another"] = true
 	}
