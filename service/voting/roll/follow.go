@@ -231,7 +231,11 @@ func (s *Service) backfillProposals(ctx context.Context, tx *gorm.DB, motionID s
 		authors[subjectOf(edit.PropertyID)] = edit.StaffID
 	}
 	byAuthor := slicex.GroupBy(homes, func(id string) string { return authors[subjectOf(id)] })
-	for _, authorID := range slices.Sorted(maps.Keys(byAuthor)) {
+	firstEditOf := func(staffID string) int {
+		return slices.IndexFunc(edits, func(e registry.HomeEdit) bool { return e.StaffID == staffID })
+	}
+	byFirstEdit := func(a, b string) int { return firstEditOf(a) - firstEditOf(b) }
+	for _, authorID := range slices.SortedFunc(maps.Keys(byAuthor), byFirstEdit) {
 		if _, err := s.proposeDifferences(ctx, tx, identity.Console, c, byAuthor[authorID], authorID); err != nil {
 			return err
 		}
