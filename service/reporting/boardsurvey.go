@@ -24,7 +24,7 @@ type BoardSurvey struct {
 // isBoardSurvey is an SQL condition on a survey aliased v. It selects the surveys that staff can manage from an
 // estate's row of the progress board (进展表): those addressed to one whole estate, not attached to a vote, and with an
 // overall satisfaction question.
-const isBoardSurvey = `(v.audience_type = 'estate' AND v.motion_id = '' AND v.questions LIKE '%"overall":true%')`
+const isBoardSurvey = `(v.audience_type = 'estate' AND +v.motion_id = '' AND v.questions LIKE '%"overall":true%')`
 
 func (s *Service) newBoardSurvey(caller model.Caller, e *surveys.EstateSurvey) *BoardSurvey {
 	if e == nil {

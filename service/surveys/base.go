@@ -18,7 +18,7 @@ import (
 // runningOverEstate selects the standalone household surveys without a result whose audience may include homes of
 // @estate. An estate that has moved to another community stays in the surveys that asked it.
 const runningOverEstate = `SELECT v.* FROM estates e CROSS JOIN surveys v WHERE e.id = @estate
-AND v.stage = 'published' AND v.motion_id = '' AND v.unit = 'household' AND v.closed_at IS NULL
+AND v.stage = 'published' AND +v.motion_id = '' AND v.unit = 'household' AND v.closed_at IS NULL
 AND (v.closes_at > @now OR ` + IsCounting + `)
 AND (v.audience_id IN (e.id, e.area_code, SUBSTR(e.area_code, 1, 9))
 OR v.audience_id IN (SELECT id FROM buildings WHERE estate_id = e.id)
@@ -158,6 +158,12 @@ func (s *Service) followEstate(tx *gorm.DB, v *model.Survey, estateID string) er
 	return recountBase(tx, v)
 }
 
+// askedAsItIs is the SQL condition that a survey has asked the home p from its publication, and that its use has not
+// changed since. The first releases asked shops too. Its arguments are the survey's id and time of publication.
+const askedAsItIs = `EXISTS (SELECT 1 FROM survey_homes h WHERE h.survey_id = ? AND h.property_id = p.id
+AND h.is_added = 0)
+AND NOT EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND c.fields LIKE '%use%' AND c.at >= ?)`
+
 // listHomesToAsk returns the homes of an estate that belong in a household survey today, as rows to add to it.
 func listHomesToAsk(tx *gorm.DB, v *model.Survey, estateID string) ([]model.SurveyHome, error) {
 	kind := v.AudienceType
@@ -167,9 +173,10 @@ func listHomesToAsk(tx *gorm.DB, v *model.Survey, estateID string) ([]model.Surv
 		place = estateID
 	}
 	query := `SELECT ? AS survey_id, p.id AS property_id, p.estate_id, p.building_id, p.unit_id, 1 AS is_added,
-` + floorGroup + " AS floor_group FROM properties p WHERE p.estate_id = ? AND " + homesAsked[v.Unit] +
-		registry.InAudience[kind] + " ORDER BY p.id"
-	return store.All[model.SurveyHome](tx, "the homes to ask in survey "+v.ID, query, v.ID, estateID, place)
+` + floorGroup + " AS floor_group FROM properties p WHERE p.estate_id = ? AND (" + registry.Dwelling +
+		" OR " + askedAsItIs + ") AND " + registry.InAudience[kind] + " ORDER BY p.id"
+	return store.All[model.SurveyHome](tx, "the homes to ask in survey "+v.ID, query, v.ID, estateID, v.ID,
+		v.PublishedAt, place)
 }
 
 // dropHome takes a home out of a survey. Its response goes to its history, and words with an undecided danger stay a

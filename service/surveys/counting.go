@@ -11,7 +11,7 @@ import (
 
 // IsCounting is model.Survey.IsCounting as an SQL condition on a survey with the alias v. Its parameters are @now, and
 // @late, which is model.LateAnswerDays days earlier.
-const IsCounting = `(v.has_papers = 1 AND v.stage = 'published' AND v.motion_id = '' AND v.closed_at IS NULL
+const IsCounting = `(v.has_papers = 1 AND v.stage = 'published' AND +v.motion_id = '' AND v.closed_at IS NULL
 AND v.closes_at <= @now AND v.closes_at > @late)`
 
 // recordPapers stores that a survey has paper forms, so that it is counted after its scheduled end. The caller must

@@ -54,7 +54,7 @@ const answeredByAccount = `SELECT a.survey_id, a.property_id FROM (
 SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @account
 UNION SELECT survey_id, property_id FROM replaced_responses WHERE resident_id = @account
 UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @account AND +state = 'accepted') a
-JOIN surveys v ON v.id = a.survey_id WHERE v.motion_id = '' AND v.ended_uncounted = 0 AND a.property_id IN @homes
+JOIN surveys v ON v.id = a.survey_id WHERE +v.motion_id = '' AND v.ended_uncounted = 0 AND a.property_id IN @homes
 ORDER BY a.survey_id, a.property_id`
 
 // RemoveAnswersOf removes what an impostor's accounts answered for the given homes in named surveys, verified or
