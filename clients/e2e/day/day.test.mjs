@@ -62,7 +62,7 @@ test('a community checks papers, hears the owners, reads what others will see, a
   })
 
   const owners = page.getByPlaceholder('见证人')
-  await until(await open('纸质与手机不一致待确认', '暂无。'), owners.first(), async () => {
+  await until(await open('同一户的票不一致待确认', '暂无。'), owners.first(), async () => {
     const left = await owners.count()
     await owners.first().fill('刘一、陈二')
     await page.getByRole('button', { name: '业主确认以手机票为准' }).first().click()

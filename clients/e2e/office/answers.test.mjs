@@ -122,7 +122,10 @@ test('papers that came in are noted, and a wrong line is struck', async () => {
   await row.getByRole('button', { name: '作废' }).click()
   await dialog.getByLabel('作废的原因').fill('写错了')
   await dialog.getByRole('button', { name: '作废', exact: true }).click()
-  await page.getByText('作废：写错了').waitFor()
+  await page.getByText('作废等同事确认').waitFor()
+  const colleague = await at('community', `/motions/${vote.id}?tab=receipts`)
+  await colleague.click('确认作废')
+  await colleague.page.getByText('作废：写错了').waitFor()
 })
 
 test('somebody who is not the owner is refused, and reads why', async () => {

@@ -187,7 +187,9 @@ test('the second check finds a slip, which is corrected, and the owner settles t
   await page.getByText('读作“选聘物业服务企业：澄溪物业服务有限公司”').waitFor()
   await click('更正' + label(1))
   await page.locator('.home', { hasText: label(1) }).waitFor()
-  await press(page, 'ArrowDown 1 2 0 2') // the other answers stand as they were typed
+  // The other answers stand as they were typed.
+  await press(page, 'ArrowDown')
+  for (const firm of ['禾邻', '澄溪']) await page.getByRole('checkbox', { name: new RegExp(firm) }).click()
   await page.getByLabel('更正的原因').fill('看错了一格')
   await inspect(page, 'assembly-correction')
   await press(page, 'Enter')

@@ -188,6 +188,7 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     await send.click()
     await page.getByLabel('密码', { exact: true }).last().fill('Gong-Di-2026')
     await page.keyboard.press('Enter') // and the call goes on
+    if (opener === '更正') await dialog.getByRole('button', { name: '确认保存' }).click() // a running poll's roll follows
     if (opener !== '查看联系方式') {
       await dialog.waitFor({ state: 'detached' }).catch(async () => assert.fail('not sent: ' + (await dialog.innerText())))
     }

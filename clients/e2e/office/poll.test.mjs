@@ -273,9 +273,10 @@ test('the clerk marks a tenant’s paper, and the owner’s replaces it without 
   await waitForDoorField(page)
   await page.keyboard.type(DOORS[0] + '\n')
   await page.getByText('租户或家里人答过').waitFor()
+  await page.keyboard.press('ArrowDown') // a door with a paper stops the keys
+  await page.keyboard.type('1') // 又交来一张
   await page.getByRole('radio', { name: '房主', checked: true }).waitFor()
   await look(page, 'signer')
-  await page.keyboard.press('ArrowDown') // a door with a paper stops the keys
   await page.keyboard.type('2\n')
   await waitForDoorField(page)
   const { relation, choice } = await choiceOf(own, DOORS[0])

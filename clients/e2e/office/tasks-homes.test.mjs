@@ -54,7 +54,7 @@ test('use and floor are changed, and a co-owner is removed', async () => {
 
 test('a sale gives the home to the buyer, and the seller’s phone no longer speaks for it', async () => {
   const { id } = estate.homes[1]
-  const seller = await bind(makePerson(), id)
+  const seller = await bind(makePerson(), id, 'owner', '测试甲')
   const { page, dialog, click, send } = await at('street', '/homes/' + id)
   await click('登记过户')
   await fill(dialog, { 姓名: '测试丁', 电话: '19900000044', 新不动产权证号: '测试证第0044号', 过户依据: '买卖' })

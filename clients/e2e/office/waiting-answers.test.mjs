@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { ask, login, makePerson, office } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
-import { call } from './staff.mjs'
+import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate } from './tasks.mjs'
 
 const staff = async (...request) => call(await office(), ...request)
@@ -130,6 +130,10 @@ test('a denial leads to who gave the answer', async () => {
   await page.getByRole('heading', { name: '已计入的手机作答' }).waitFor()
   assert.match(await page.locator('tbody tr').innerText(), /1栋2单元101\s+测试乙.*199 0555/s)
   await inspect(page, 'waiting-accepted')
+
+  // The poll waits for this denial.
+  const [doubt] = (await staff('GET', '/doubts?status=open&motion_id=' + poll.id)).items
+  await call(await logIn('community'), 'POST', `/doubts/${doubt.id}/decide`, { outcome: 'struck', reason: '没有答过' })
 })
 
 test('an open poll is not sealed while an answer waits, and its result counts the answers', async () => {
