@@ -84,7 +84,12 @@ func (s *Street) askBySurvey(ctx context.Context, estate string) error {
 		return err
 	}
 	s.clock.daysAgo(12)
-	return s.doorToDoor(ctx, v, 9, 10)
+	if err := s.doorToDoor(ctx, v, 9, 10); err != nil {
+		return err
+	}
+	s.clock.daysAgo(4)
+	_, err = s.Surveys.Close(ctx, s.clerk, v.ID)
+	return err
 }
 
 // passScheme starts the publicity period (公示) of an estate's renewal scheme the given number of days ago, and seeds an

@@ -34,7 +34,11 @@ before(async () => {
   ids.accepted = await find('/projects', (p) => p.name.startsWith('东门新村'))
   ids.scheme = await find('/schemes', (s) => s.title.includes('石岭小区'))
   ids.notice = await find('/notices', (n) => n.title === '临江花园改造动员会')
-  ids.survey = await find('/surveys', (s) => s.status === 'open')
+  ids.survey = await find('/surveys', (s) => s.status === 'open') // one of the forms closes it
+  const { title, audience: asked, unit, questions, opens_at, closes_at } = await call(token, 'GET', '/surveys/' + ids.survey)
+  const again = { title, audience: { type: asked.type, id: asked.id }, unit, questions, opens_at, closes_at }
+  ids.running = (await call(token, 'POST', '/surveys', again)).id
+  await call(token, 'POST', `/surveys/${ids.running}/publish`)
   for (const minutes of [60, 0.05]) { // one goes on, one is over
     const [from, until] = [-60, minutes].map((m) => new Date(Date.now() + m * 60_000).toISOString())
     const audience = { type: 'estate', id: ids.garden }
@@ -205,7 +209,7 @@ const PAGES = [
   ['community', '/motions/:vote?tab=conflicts', '', { 见证人: '刘一、陈二' }, '业主确认以手机票为准'],
   ['street', '/notices/new', '', { 发布范围: '520523001', 标题: '测试公告', 正文: WORDS }, '保存草稿'],
   ['street', '/surveys/new', '', { 问卷内容: 'household_wishes', 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
-  ['street', '/surveys/:survey/doors', '', {}, '保存，下一户'],
+  ['street', '/surveys/:running/doors', '', {}, '保存，下一户'],
   ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '保存'],
   ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 修改原因: WORDS }, '保存'],
   ['street', '/projects/:project', '登记问题', { 问题描述: WORDS }, '保存'],

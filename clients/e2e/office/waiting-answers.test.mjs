@@ -4,7 +4,7 @@ import { after, test } from 'node:test'
 import { ask, login, makePerson, office } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
-import { call, logIn } from './staff.mjs'
+import { call } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate } from './tasks.mjs'
 
 const staff = async (...request) => call(await office(), ...request)
@@ -120,22 +120,6 @@ test('a paper replaces an accepted answer, and only a colleague takes one back',
   await other.page.getByText('其中社区核对 5 户').waitFor()
 })
 
-test('a denial leads to who gave the answer', async () => {
-  const path = `/properties/${estate.homes[6].id}/entries`
-  const [entry] = (await staff('GET', path)).items
-  await staff('POST', `${path}/${entry.id}/denial`, { name: '测试甲' })
-  const { page } = await at('street', '/doubts')
-  await page.locator('article', { hasText: estate.name }).getByRole('button').first().click()
-  await link(page, '谁答的').click()
-  await page.getByRole('heading', { name: '已计入的手机作答' }).waitFor()
-  assert.match(await page.locator('tbody tr').innerText(), /1栋2单元101\s+测试乙.*199 0555/s)
-  await inspect(page, 'waiting-accepted')
-
-  // The poll waits for this denial.
-  const [doubt] = (await staff('GET', '/doubts?status=open&motion_id=' + poll.id)).items
-  await call(await logIn('community'), 'POST', `/doubts/${doubt.id}/decide`, { outcome: 'struck', reason: '没有答过' })
-})
-
 test('an open poll is not sealed while an answer waits, and its result counts the answers', async () => {
   await answer(estate.homes[10], { motion_id: poll.id, choice: 'agree' }, { name: '测试晚' })
   const { page, dialog, click, send } = await at('street', poll.path)
@@ -155,6 +139,18 @@ test('an open poll is not sealed while an answer waits, and its result counts th
   await page
     .getByText('手机作答，社区核对 5 户；有疑点或无法比对仍计入 3 份；不计入 3 份；计入后撤回或改录 2 份。')
     .waitFor()
+})
+
+test('a denial leads to who gave the answer', async () => {
+  const path = `/properties/${estate.homes[6].id}/entries`
+  const [entry] = (await staff('GET', path)).items
+  await staff('POST', `${path}/${entry.id}/denial`, { name: '测试甲' })
+  const { page } = await at('street', '/doubts')
+  await page.locator('article', { hasText: estate.name }).getByRole('button').first().click()
+  await link(page, '谁答的').click()
+  await page.getByRole('heading', { name: '已计入的手机作答' }).waitFor()
+  assert.match(await page.locator('tbody tr').innerText(), /1栋2单元101\s+测试乙.*199 0555/s)
+  await inspect(page, 'waiting-accepted')
 })
 
 test('a closed poll and its row on the board lead to the list instead of the result', async () => {
