@@ -69,7 +69,9 @@ func keptAre(t *testing.T, db *store.DB, luck *rand.Rand, homes, times int) {
 			FloorGroup: []string{"1", "2-3", "6+"}[n%3]}
 		r := surveys.Reply{Visit: model.VisitAnswered, Relation: []model.Relation{model.RelationTenant,
 			model.RelationOwner}[luck.IntN(2)]}
-		r.Answers, r.Ticked = answersTo(luck, questions)
+		for len(r.Answers) == 0 { // an empty answer is refused
+			r.Answers, r.Ticked = answersTo(luck, questions)
+		}
 		if _, err := s.EnterPaper(t.Context(), clerk, v, h, r); err != nil && !errors.Is(err, surveys.ErrOwnerAnswered) {
 			t.Fatal(err)
 		}

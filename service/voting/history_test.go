@@ -522,8 +522,28 @@ func (h *history) corrected(i, j int, at string) {
 	if comesTo(left.acts, h.double).choice != "" {
 		h.took["strike a ballot"]++
 	}
+	h.retractPapers(i)
 	h.gone = append(h.gone, *left)
 	h.seats = slices.Delete(h.seats, i, i+1)
+}
+
+// retractPapers forgets each paper of a replaced voter that counts, differs or waits, unless the owner has chosen it.
+func (h *history) retractPapers(i int) {
+	for {
+		acts := h.seats[i].acts
+		now := comesTo(acts, h.double)
+		isRetractable := func(a act) bool {
+			isLive := a.version == now.differs || slices.ContainsFunc([]*act{now.waits, now.late, now.stands},
+				func(live *act) bool { return live != nil && live.version == a.version })
+			isChosen := slices.ContainsFunc(acts, func(word act) bool { return word.what == "take" && word.on == a.version })
+			return a.version > 0 && isLive && !isChosen
+		}
+		at := slices.IndexFunc(acts, isRetractable)
+		if at < 0 || now.refusal() != nil {
+			return
+		}
+		h.retracted(i, acts[at])
+	}
 }
 
 // coOwner disputes what stands, withdraws, or has it settled.

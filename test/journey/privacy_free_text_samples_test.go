@@ -21,6 +21,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	sendTextsOfANeighbour,
 	sendTextsOfAnAnonymousPaper,
 	TestTheClerkEditsTheOutwardText,
+	TestAnOwnersVoteWaitsForTheAnswersOfItsRollAndPrintsThem,
 	TestAWaitingAnswerBecomesHerOwnWhenSheIsVerifiedInTime,
 	TestANumberVerifiesHerRequestHoweverItReachesTheList,
 	TestAWaitingRequestIsCompletedWithoutATry,
