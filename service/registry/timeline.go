@@ -250,6 +250,10 @@ func (s *Service) RebuildOwnership(t OwnerTimeline, homeID string, ownerIDs []st
 	return past, true
 }
 
+// UseUnchangedSince is the SQL condition that the use of the home p has not changed since a time, its one argument.
+const UseUnchangedSince = `NOT EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id
+AND c.fields LIKE '%use%' AND c.at >= ?)`
+
 // HomeEdit says who changed a home's record, and when.
 type HomeEdit struct {
 	PropertyID, StaffID string

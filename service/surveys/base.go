@@ -161,8 +161,7 @@ func (s *Service) followEstate(tx *gorm.DB, v *model.Survey, estateID string) er
 // askedAsItIs is the SQL condition that a survey has asked the home p from its publication, and that its use has not
 // changed since. The first releases asked shops too. Its arguments are the survey's id and time of publication.
 const askedAsItIs = `EXISTS (SELECT 1 FROM survey_homes h WHERE h.survey_id = ? AND h.property_id = p.id
-AND h.is_added = 0)
-AND NOT EXISTS (SELECT 1 FROM property_changes c WHERE c.property_id = p.id AND c.fields LIKE '%use%' AND c.at >= ?)`
+AND h.is_added = 0) AND ` + registry.UseUnchangedSince
 
 // listHomesToAsk returns the homes of an estate that belong in a household survey today, as rows to add to it.
 func listHomesToAsk(tx *gorm.DB, v *model.Survey, estateID string) ([]model.SurveyHome, error) {
