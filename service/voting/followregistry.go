@@ -101,8 +101,7 @@ func (s *Service) applyIfAgreed(ctx context.Context, tx *gorm.DB, caller model.C
 	// The correction stays a proposal if it goes beyond what the two staff members confirmed: it changes more than the
 	// owners (such as an area), or voting has closed and a lost ballot cannot be replaced.
 	proposerID, isAgreed := ctx.Value(proposerInContext{}).(string)
-	isBlocked := c.Obstacle != nil
-	if !isAgreed || isBlocked || !s.Now().Before(m.ClosesAt) ||
+	if !isAgreed || c.IsBlocked() || !s.Now().Before(m.ClosesAt) ||
 		slices.ContainsFunc(c.Changes, changesMoreThanOwners) {
 		return fmt.Sprintf("“%s”还没有出结果，提出名册更正（%d 户）；另一名工作人员在它的页面确认后生效", m.Title, len(c.Changes)), nil
 	}

@@ -41,6 +41,9 @@ type CorrectionView struct {
 	Questions   []rollquestion.RollQuestion
 }
 
+// IsBlocked reports whether something keeps the correction from being applied.
+func (c *CorrectionView) IsBlocked() bool { return c.Obstacle != nil }
+
 // ProposeCorrection proposes to update homes on a published voter roll from the current registry (名册更正). Nothing
 // changes until another staff member applies the proposal. If the server has proposed the same in the caller's name,
 // that proposal gets the reason and the papers instead.
