@@ -202,6 +202,9 @@ func (w *BatchWriter[In, Out]) writeBatch(ctx context.Context, requests []keyedI
 				keyed = append(keyed, keyedOutcome{r.key, outcomes[i]})
 			}
 		}
+		if RunTwice {
+			return errUndone
+		}
 		return saveOutcomes(tx, keyed...)
 	})
 	if err != nil && !isRetryable(err) && !errors.Is(err, gorm.ErrDuplicatedKey) && FaultOf(err) == nil {

@@ -83,17 +83,25 @@ func Perform(ctx context.Context, db *DB, fn func(tx *gorm.DB) error) error {
 	return err
 }
 
+// RunTwice makes the first attempt of every transaction fail just before its commit, as after a deadlock, to find code
+// that cannot be repeated. The requests of a batch are then written one by one. Only tests set it: see package dbtest.
+var RunTwice bool
+
 func runWithRetry[T any](ctx context.Context, db *DB, fn func(tx *gorm.DB) (T, error)) (out T, err error) {
 	for attempt := range attempts {
+		isTrial := RunTwice && attempt == 0
 		err = db.runTransaction(ctx, func(tx *gorm.DB) error {
 			out, err = fn(tx)
+			if err == nil && isTrial {
+				return errUndone
+			}
 			return err
 		})
 		db.health.noteError(err)
 		if err == nil || !isRetryable(err) {
 			return out, err
 		}
-		if backOff(ctx, attempt) != nil {
+		if !isTrial && backOff(ctx, attempt) != nil {
 			break
 		}
 	}

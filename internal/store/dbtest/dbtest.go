@@ -21,6 +21,17 @@ import (
 	"gongdi/internal/vault"
 )
 
+// The variable is read here because no released program links this package.
+func init() { store.RunTwice = os.Getenv("GONGDI_TEST_TWICE") != "" }
+
+// SkipIfTwice skips a test that counts statements or attempts, if GONGDI_TEST_TWICE has every transaction run twice.
+func SkipIfTwice(t testing.TB) {
+	t.Helper()
+	if store.RunTwice {
+		t.Skip("it counts what GONGDI_TEST_TWICE doubles")
+	}
+}
+
 // Each runs a test on SQLite, and on the server that GONGDI_TEST_MYSQL names
 // (a go-sql-driver DSN) when it is set.
 func Each(t *testing.T, test func(t *testing.T, db *store.DB)) {
