@@ -28,6 +28,11 @@ function resetArea() {
   if (chosen.value?.type === 'community') return
   post.value.area = props.held?.role === post.value.role ? props.held.area : ''
 }
+
+defineExpose({
+  nameArea: (code: string): string | undefined => areas.data.value?.find((a) => a.code === code)?.name,
+  nameDepartment: (code: string): string | undefined => departments.data.value?.items.find((d) => d.code === code)?.name,
+})
 </script>
 
 <template>

@@ -1,6 +1,7 @@
 import createClient from 'openapi-fetch'
 import { ref } from 'vue'
 import { overrideMethod } from '../../../resident/src/platform/firewall'
+import { traceAnswer, traceReads, Unversioned } from '../drafts/origins'
 import { sendVersioned } from '../drafts/versions'
 import { isUnattended } from './attention'
 import { fetchFromServer } from './firewall'
@@ -11,12 +12,16 @@ import { session, waitForLogIn } from './session'
 
 export type Schema = components['schemas']
 
-export const api = createClient<paths>({ baseUrl: location.origin, fetch: (request) => sendVersioned(request, send) })
+/** A PUT or PATCH of anything but a draft goes through useEdit or writeTo, which send the record's version. */
+export const api = createClient<paths>({
+  baseUrl: location.origin,
+  fetch: traceReads((request) => sendVersioned(request, send)),
+})
 
 /** Reads a list whole, for a picker or a table without a PageTurner. */
 export const allPages: Pick<typeof api, 'GET'> = createClient<paths>({
   baseUrl: location.origin,
-  fetch: (request) => sendForAllPages(request, send),
+  fetch: traceReads((request) => sendForAllPages(request, send)),
 })
 
 /** Counts the writes that succeeded. A query that reads it loads again after each. */
@@ -26,7 +31,7 @@ const LOG_IN = '/api/v1/staff/session'
 const READ_BY_POST = /\/(preview|suggest|notice-checks|search|reveal)$/ // these change nothing that a page shows
 
 /** Sends a call; when the session is over, it waits for the log-in and sends the same call again. */
-async function send(request: Request): Promise<Response> {
+export async function send(request: Request): Promise<Response> {
   const write = await nameWrite(request)
   if (write) request.headers.set('Idempotency-Key', keyOf(write))
   if (isUnattended()) request.headers.set('X-Unattended', 'true')
@@ -79,8 +84,10 @@ type Answer<T> = Promise<{ data?: T; error?: unknown; response: Response }>
 export async function want<T>(call: Answer<T>): Promise<T> {
   const { data, error, response } = await call.catch((failure: unknown) => {
     if (failure instanceof Refusal) throw failure
+    if (failure instanceof Unversioned) throw failure
     throw new Refusal(0, 'not_reached', '网络连接失败。您填写的内容还在，请再试一次。')
   })
   if (!response.ok) throw refusalOf(response, error as Problem | undefined)
+  traceAnswer(data, response)
   return data as T
 }

@@ -4,6 +4,9 @@ export interface Problem {
   errors?: { location: string; message: string }[] | null
 }
 
+/** The code of a save that a colleague has overtaken. The form's ConflictNote explains it. */
+export const MERGED = 'merged'
+
 /** What the server refused, or that it was not reached, in words for the person. */
 export class Refusal extends Error {
   constructor(

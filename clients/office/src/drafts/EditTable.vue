@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { describePath, describeValue, splitAtDifference } from './describe'
+import { describeAt, describePath, splitAtDifference, type Wording } from './describe'
 import type { Edit } from './edits'
 
-// Two readings of some fields side by side, with their difference marked.
-const props = defineProps<{ edits: Edit[]; root: unknown; from: string; to: string }>()
+// Two readings of some fields side by side, with their difference marked. The slot stands under each.
+const props = defineProps<{ edits: Edit[]; root: unknown; from: string; to: string; wording?: Wording }>()
 const rows = computed(() =>
   props.edits.map(({ path, from, to }) => {
-    const key = path[path.length - 1]!
-    const before = describeValue(key, from)
-    const after = describeValue(key, to) === before ? before + '（内容不同）' : describeValue(key, to)
+    const before = describeAt(path, from, props.wording)
+    const words = describeAt(path, to, props.wording)
+    const after = words === before ? before + '（内容不同）' : words
     const cells = [splitAtDifference(before, after), splitAtDifference(after, before)]
-    return { name: describePath(props.root, path), cells }
+    return { name: describePath(props.root, path, props.wording), cells }
   }),
 )
 const vShowMark = (box: HTMLElement) =>
@@ -32,6 +32,7 @@ const vShowMark = (box: HTMLElement) =>
         <th scope="row">{{ row.name }}</th>
         <td v-for="([head, differing, tail], side) in row.cells" :key="side">
           <div v-show-mark tabindex="0"><span v-text="head" /><mark v-text="differing" /><span v-text="tail" /></div>
+          <slot :row="i" :side="side" />
         </td>
       </tr>
     </tbody>

@@ -50,6 +50,26 @@ export function listEdits(from: unknown, to: unknown, path: string[] = []): Edit
   return [{ path, from, to }]
 }
 
+const beginsWith = (path: string[], start: string[]) => start.every((key, i) => key === path[i])
+
+/**
+ * Compares what a clerk has typed and what a colleague has saved, both begun from `opened`. Returns the colleague's
+ * edits that leave the typing alone, and the fields where the two differ, from the colleague's value to the clerk's.
+ */
+export function compareEdits(opened: Fields, typed: Fields, latest: Fields): { theirs: Edit[]; conflicts: Edit[] } {
+  const mine = listEdits(opened, typed)
+  const theirs: Edit[] = []
+  const conflicts = new Map<string, Edit>()
+  for (const edit of listEdits(opened, latest)) {
+    const met = mine.find(({ path }) => beginsWith(path, edit.path) || beginsWith(edit.path, path))
+    const path = met && met.path.length < edit.path.length ? met.path : edit.path
+    const conflict = { path, from: valueAt(latest, path), to: valueAt(typed, path) }
+    if (!met) theirs.push(edit)
+    else if (!isSame(conflict.from, conflict.to)) conflicts.set(path.join(' '), conflict)
+  }
+  return { theirs, conflicts: Array.from(conflicts.values()) }
+}
+
 export function valueAt(root: unknown, path: string[]): unknown {
   return path.reduce((value, key) => {
     if (Array.isArray(value)) return value.find((item) => idOf(item) === key)

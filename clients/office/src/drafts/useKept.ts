@@ -9,6 +9,8 @@ export interface KeptOptions {
   /** Tells apart new drafts that begin from different things. */
   variant?: string
   dialog?: Unsaved['dialog']
+  /** The form opens with a record's values, so an empty field is one that somebody has emptied. */
+  isOfRecord?: boolean
   /** Rewrites a copy of the state as it will be when the page is loaded again. */
   normalize?: (state: Fields) => void
 }
@@ -29,7 +31,7 @@ for (const type of ['input', 'change', 'click', 'keydown', 'paste', 'drop'])
  * Show a KeptNote, and key the form's elements by `turn`.
  */
 export function useKept(kind: string, fields: object, options: KeptOptions = {}) {
-  const { variant = '', dialog, normalize } = options
+  const { variant = '', dialog, isOfRecord, normalize } = options
   const draftId = () => options.draftId?.() ?? ''
   const state = reactive(fields) as Fields
   const readVersion = () => options.draftId && (draftId() ? versionOf(draftId()) : 'new')
@@ -83,7 +85,7 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
   function isOvertaken({ path, from, stored, sent }: Edit): boolean {
     const present = valueAt(base, path)
     if (isSame(present, from) || (sent !== undefined && isSame(present, sent))) return false
-    if (dialog) return !isEmpty(present) // a dialog's proposed values may come after it has opened
+    if (dialog) return isOfRecord || !isEmpty(present) // a dialog's proposed values may come after it has opened
     return !!options.draftId && (stored === undefined || !isSame(stored, readStored(path)))
   }
 
@@ -92,7 +94,8 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     base = read()
     const left = unsaved.get(name)
     const isNew = (edit: Edit) => !isSame(valueAt(base, edit.path), edit.to)
-    if (left && dialog && !left.edits.some(isNew)) applyEdits(base, left.edits.map(reverse)) // its page still has them
+    const isStillOnPage = left && dialog && !isOfRecord && !left.edits.some(isNew)
+    if (isStillOnPage) applyEdits(base, left.edits.map(reverse))
     const isUnchanged = !!left?.version && left.version === readVersion()
     const fits = (edit: Edit) => isApplicable(base, edit) && (isUnchanged || !isOvertaken(edit))
     const edits = left?.edits.filter(isNew) ?? []
@@ -115,6 +118,14 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     base = sent
     inFlight = undefined
     shown.restored = shown.partial = false
+    record()
+  }
+
+  /** Makes a change that is not the clerk's typing, so it is neither kept nor discarded. */
+  function rebase(change: () => void) {
+    const before = read()
+    change()
+    applyEdits(base, listEdits(before, read()))
     record()
   }
 
@@ -146,7 +157,8 @@ export function useKept(kind: string, fields: object, options: KeptOptions = {})
     conflictedDrafts.delete(conflictedId)
     openForms.delete(name)
   })
-  return Object.assign(shown, { kind, draftId, read, isEdited, open, sending, saved, finish, discard, resolve })
+  const steps = { open, sending, saved, rebase, finish, discard, resolve }
+  return Object.assign(shown, { kind, draftId, read, isEdited, ...steps })
 }
 
 const reverse = ({ path, from, to }: Edit): Edit => ({ path, from: to, to: from })

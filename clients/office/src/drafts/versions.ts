@@ -1,10 +1,12 @@
 import { ref, shallowRef } from 'vue'
 import type { Fields } from './edits'
+import type { Send } from './origins'
 
 // Each save, publication and review of a draft carries the ETag of what the clerk has on the screen.
 
 const KINDS = 'motions|assemblies|notices|surveys|schemes|lift-plans|collections'
 const DRAFT_PATH = new RegExp(`^/api/v1/staff/(${KINDS})(?:/(\\w+)(?:/(files|publish|review|revise))?)?$`)
+const ID_SEGMENT = 5 // of /api/v1/staff/kind/id
 
 type Body = Fields & { id: string; motions?: Body[] }
 export interface SeenDraft {
@@ -13,7 +15,6 @@ export interface SeenDraft {
   body: Body
   writing?: Promise<unknown>
 }
-type Send = (request: Request) => Promise<Response>
 
 const seen = new Map<string, SeenDraft>() // by its id, and by those of its questions
 
@@ -32,6 +33,12 @@ export const isStale = (id: string) => seen.has(id) && refused.has(seen.get(id)!
 export const versionOf = (id: string) => seen.get(id)?.tag
 /** The draft as the server stores it under that version. */
 export const seenBody = <T>(id: string) => seen.get(id)?.body as T | undefined
+
+/** Keeps a draft's version in step with a write below it that the clerk has made from that same version. */
+export function advanceDraft(path: string, from: string, to: string): void {
+  const draft = seen.get(path.split('/')[ID_SEGMENT] ?? '')
+  if (draft?.tag === from) draft.tag = to
+}
 
 function remember(draft: SeenDraft) {
   for (const { id } of [draft.body, ...(draft.body.motions ?? [])]) seen.set(id, draft)

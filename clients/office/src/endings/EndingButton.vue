@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { computed, reactive, ref, shallowRef } from 'vue'
+import { computed, reactive, ref, shallowRef, watch } from 'vue'
 import { useAction } from '../api/action'
 import { uploadFiles } from '../api/files'
+import type { OpenEdit } from '../drafts/useEdit'
 import ActionNote from '../parts/ActionNote.vue'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
@@ -25,6 +26,7 @@ const props = defineProps<{
   reasonLabel?: string
   reasonOptional?: boolean
   withoutReason?: boolean
+  edit?: OpenEdit // opened with the form
   keep?: object // as in FormDialog
   keepFor?: string
   send: (fields: EndingFields, dryRun: boolean) => Promise<Preview>
@@ -46,6 +48,7 @@ let uploaded: { files: File[]; ids: string[] } | undefined
 function open(): void {
   Object.assign(form, { reason: '', on: '', files: [] })
   dropPreview()
+  props.edit?.open()
   emit('open')
   isOpen.value = true
   if (props.previewsAtOnce) void firstPreview.run()
@@ -55,6 +58,9 @@ function dropPreview(): void {
   edits++
   preview.value = undefined
 }
+
+// What was previewed is not what a merged form would do.
+watch(() => [props.edit?.overtaken, props.edit?.conflicts], ([overtaken]) => overtaken && dropPreview())
 
 /** Uploads one choice of files once, however often the form is sent. */
 async function uploadPapers(): Promise<string[] | undefined> {
@@ -93,6 +99,7 @@ async function submit(): Promise<void> {
     :title="title ?? words"
     :deed="deed"
     stays
+    :edit="edit"
     :keep="keep"
     :keep-for="keepFor"
     :run="submit"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import type { OpenEdit } from '../drafts/useEdit'
 import { onAskedForm } from '../way/errand'
 import FormDialog from './FormDialog.vue'
 
@@ -10,6 +11,7 @@ const props = defineProps<{
   title?: string
   deed?: string
   run: () => Promise<unknown>
+  edit?: OpenEdit // opened with the form
   keep?: object
   keepFor?: string
   opensOn?: string // the address's do= that opens it
@@ -18,6 +20,7 @@ const emit = defineEmits<{ open: [] }>()
 const isOpen = ref(false)
 
 function open() {
+  props.edit?.open()
   emit('open')
   isOpen.value = true
 }
@@ -31,6 +34,7 @@ if (props.opensOn) onAskedForm([props.opensOn], open)
     :title="title ?? words"
     :deed="deed ?? '保存'"
     :run="run"
+    :edit="edit"
     :keep="keep"
     :keep-for="keepFor"
     @close="isOpen = false"

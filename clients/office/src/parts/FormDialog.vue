@@ -3,7 +3,9 @@ import { nextTick, onUnmounted } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { Refusal } from '../api/refusal'
+import ConflictNote from '../drafts/ConflictNote.vue'
 import KeptNote from '../drafts/KeptNote.vue'
+import type { OpenEdit } from '../drafts/useEdit'
 import { useKept } from '../drafts/useKept'
 import { CONFLICT_OPEN } from '../drafts/versions'
 import ActionNote from './ActionNote.vue'
@@ -16,14 +18,17 @@ const props = defineProps<{
   deed: string
   stays?: boolean // another form follows
   run: () => Promise<unknown>
+  edit?: OpenEdit // of a form that changes a stored record
   keep?: object // of a long form: its refs and reactive objects, which then outlast closing and reloading
   keepFor?: string // the row that it is about, where a page has several
 }>()
 const emit = defineEmits<{ close: [] }>()
 
 const dialog = { page: useRoute().path, title: props.title.split(/[ ：]/)[0]! } // the rest may name a person
-const kept = props.keep && useKept([dialog.page, dialog.title, props.keepFor].join(' '), props.keep, { dialog })
+const name = [dialog.page, dialog.title, props.keepFor].join(' ')
+const kept = props.keep && useKept(name, props.keep, { dialog, isOfRecord: !!props.edit })
 kept?.open()
+props.edit?.keepIn(kept)
 let isClosed = false
 onUnmounted(() => (isClosed = true))
 
@@ -41,6 +46,7 @@ const act = useAction(async () => {
     <form :key="kept?.turn" class="form" @submit.prevent="act.run()">
       <slot />
       <KeptNote v-if="kept" class="first" :kept="kept" />
+      <ConflictNote v-if="edit" :edit="edit" />
       <ActionNote class="w" :refused="act.refused.value" />
       <p class="w ends"><button type="button" @click="$emit('close')">返回</button><button class="go" :disabled="act.busy.value">{{ deed }}</button></p>
     </form>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { computed, ref } from 'vue'
+import { want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { session } from '../api/session'
 import DateField from '../parts/DateField.vue'
@@ -8,32 +8,44 @@ import FileField from '../parts/FileField.vue'
 import { readNames } from '../parts/nameList'
 import NamesInput from '../parts/NamesInput.vue'
 import { CODES, dateOf } from '../words'
+import { useProjectEdit } from './edit'
 import StepDialog from './StepDialog.vue'
 import { addPaper, hasGap, type Project } from './writes'
 
 // The acceptance, the report to the county and the handover. asked: the one of them that it was opened for.
 const props = defineProps<{ project: Project; asked?: string }>()
-const { accepted, handed_over } = props.project.dates
-const form = reactive({ on: accepted?.actual ?? '', result: props.project.result ?? ('' as 'qualified'), opinion: props.project.opinion ?? '', reported_on: props.project.reported_on ?? '', handed_over_on: handed_over?.actual ?? '', receiver: props.project.receiver ?? '' })
+const edit = useProjectEdit(
+  () => props.project,
+  ({ dates, result = '' as 'qualified', opinion = '', reported_on = '', receiver = '', representatives }) => ({
+    actual_accepted: dates.accepted?.actual ?? '',
+    result,
+    opinion,
+    reported_on,
+    actual_handed_over: dates.handed_over?.actual ?? '',
+    receiver,
+    review: {
+      attendance: (representatives ? 'unchanged' : '') as '' | 'unchanged' | 'some' | 'none',
+      names: representatives?.names?.join('、') ?? '',
+      verdict: representatives?.verdict ?? ('' as const),
+      remarks: representatives?.opinion ?? '',
+    },
+  }),
+)
+const { form } = edit
+const { review } = form
 const TITLES: Record<string, string> = { accepted: '登记验收', reported: '登记上报', handover: '登记移交' }
 const asks = (part: string): boolean => !props.asked || props.asked === part
-const asksAcceptance = asks('accepted') || !form.on || !form.result // the rest cannot be stored without it
+const asksAcceptance = asks('accepted') || !form.actual_accepted || !form.result // the rest cannot be stored without it
 
 // The representatives are sent only when the clerk says whether any took part, so another save leaves them as they are.
 const asksResidents = asksAcceptance && session.member!.rights.includes('person.reveal')
-const stored = props.project.representatives
-const review = reactive({
-  attendance: (stored ? 'unchanged' : '') as '' | 'unchanged' | 'some' | 'none',
-  names: stored?.names?.join('、') ?? '',
-  verdict: stored?.verdict ?? ('' as const),
-  opinion: stored?.opinion ?? '',
-})
+const stored = computed(() => edit.record.representatives)
 const names = computed((): string[] => readNames(review.names).names)
 
 function readReview(): Schema['ProjectsNewReview'] | undefined {
   if (review.attendance === 'none') return { names: [] }
   if (review.attendance !== 'some') return undefined
-  return { names: names.value, verdict: review.verdict || undefined, opinion: review.opinion.trim() }
+  return { names: names.value, verdict: review.verdict || undefined, opinion: review.remarks.trim() }
 }
 
 // The papers can be printed only once the acceptance is stored, so the form does not require them.
@@ -41,25 +53,27 @@ const report = ref<File[]>([])
 const record = ref<File[]>([])
 const asksReport = props.asked === 'accepted' && hasGap(props.project, 'acceptance_report')
 const supplies = computed((): string[] => {
-  const facts = { accepted: form.on, qualified: form.result === 'qualified', acceptance_report: report.value.length, reported: form.reported_on, handover: form.handed_over_on && record.value.length }
+  const facts = { accepted: form.actual_accepted, qualified: form.result === 'qualified', acceptance_report: report.value.length, reported: form.reported_on, handover: form.actual_handed_over && record.value.length }
   return Object.entries(facts).filter(([, isThere]) => isThere).map(([code]) => code)
 })
 
 async function store() {
-  const given = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '')) as typeof form
+  const { actual_accepted: on, actual_handed_over: handed_over_on, result, opinion, reported_on, receiver } = form
+  const typed = { on, result, opinion, reported_on, handed_over_on, receiver }
+  const given = Object.fromEntries(Object.entries(typed).filter(([, value]) => value !== '')) as typeof typed
   const body = { ...given, representatives: readReview() }
-  const { representatives } = await want(api.PUT('/api/v1/staff/projects/{id}/acceptance', { params: { path: { id: props.project.id } }, body }))
+  const { representatives } = await want(edit.PUT('/api/v1/staff/projects/{id}/acceptance', { params: { path: { id: props.project.id } }, body }))
   // Representatives sign the report, so it is presumed to name them unless none took part.
   const readers = representatives?.count === 0 ? 'all' : 'office'
-  if (report.value.length) await addPaper(props.project, { kind: 'acceptance_report', on: form.on, readers, file_ids: await uploadFiles(report.value) })
-  if (record.value.length) await addPaper(props.project, { kind: 'handover_record', on: form.handed_over_on, readers: 'all', file_ids: await uploadFiles(record.value) })
+  if (report.value.length) await addPaper(props.project, { kind: 'acceptance_report', on: form.actual_accepted, readers, file_ids: await uploadFiles(report.value) })
+  if (record.value.length) await addPaper(props.project, { kind: 'handover_record', on: form.actual_handed_over, readers: 'all', file_ids: await uploadFiles(record.value) })
 }
 </script>
 
 <template>
-  <StepDialog :title="TITLES[asked ?? ''] ?? '验收和移交'" deed="保存" :keep="{ form, review }" :run="store" :completion="project.completion" :supplies="supplies">
+  <StepDialog :title="TITLES[asked ?? ''] ?? '验收和移交'" deed="保存" :keep="form" :edit="edit" :run="store" :completion="project.completion" :supplies="supplies">
     <template v-if="asksAcceptance">
-      <DateField v-model="form.on" label="验收日期" :max="dateOf()" required />
+      <DateField v-model="form.actual_accepted" label="验收日期" :max="dateOf()" required />
       <label>结论<select v-model="form.result" required><option value="" disabled>请选择</option><option v-for="(words, result) in CODES.acceptance_result" :key="result" :value="result">{{ words }}</option></select></label>
       <label v-if="asksResidents" class="w">
         居民参与
@@ -80,14 +94,14 @@ async function store() {
             <option v-for="(words, verdict) in CODES.review_verdict" :key="verdict" :value="verdict">{{ words }}</option>
           </select>
         </label>
-        <label class="w">具体意见（和姓名一样，只有街道和社区能看到）<textarea v-model="review.opinion" rows="2" maxlength="1000" /></label>
+        <label class="w">具体意见（和姓名一样，只有街道和社区能看到）<textarea v-model="review.remarks" rows="2" maxlength="1000" /></label>
       </template>
       <label class="w">验收意见<textarea v-model="form.opinion" rows="2" maxlength="2000" placeholder="部门和县级也能看到，请不要写居民姓名" /></label>
       <FileField v-if="asksReport" v-model="report" class="w" label="验收报告（还没有的，保存后可以打印，签字后再传）" />
     </template>
     <DateField v-if="asks('reported')" v-model="form.reported_on" label="报县政府办公室日期" :max="dateOf()" :required="!!asked" />
     <template v-if="asks('handover')">
-      <DateField v-model="form.handed_over_on" label="移交街道日期" :max="dateOf()" :required="!!asked" />
+      <DateField v-model="form.actual_handed_over" label="移交街道日期" :max="dateOf()" :required="!!asked" />
       <label>接收人<input v-model="form.receiver" maxlength="100" /></label>
       <FileField v-if="asked" v-model="record" class="w" label="移交记录（还没有的，保存后可以打印，签字后再传）" />
     </template>

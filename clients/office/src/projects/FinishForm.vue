@@ -1,8 +1,9 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { api, want } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import { dateOf, fullDay } from '../words'
+import { doneOf, nameDone, useProjectEdit, withDone } from './edit'
 import PaidField from './PaidField.vue'
 import StepDialog from './StepDialog.vue'
 import { changeTerms, describePlan, setActualDay, toBasisPoints, type Project } from './writes'
@@ -11,30 +12,36 @@ import { changeTerms, describePlan, setActualDay, toBasisPoints, type Project } 
 // quantities are proposed, and stored only with the clerk's tick.
 const props = defineProps<{ project: Project }>()
 const ALL_DONE = 10_000
-const day = ref(props.project.dates.finished?.actual ?? '')
-const works = props.project.allowed?.includes('edit') ? props.project.works : []
-const done = reactive(works.map((work) => (work.quantity_hundredths || work.done_hundredths || 0) / 100 || ''))
+const entersWorks = !!props.project.allowed?.includes('edit')
+const edit = useProjectEdit(
+  () => props.project,
+  ({ dates, works }) => ({
+    actual_finished: dates.finished?.actual ?? '',
+    done: doneOf(entersWorks ? works : [], (work) => work.quantity_hundredths || work.done_hundredths),
+  }),
+)
+const { form } = edit
+const works = computed(() => (entersWorks ? edit.record.works : []))
 const paid = ref<number | ''>('')
 
 const supplies = computed((): string[] => {
-  const closesLines = works.length > 0 && works.every((work, i) => !work.quantity_hundredths || Number(done[i]) > 0)
+  const lines = withDone(works.value, form.done)
+  const closesLines = lines.length > 0 && lines.every((work) => !work.quantity_hundredths || work.done_hundredths)
   return ['finished', 'works_done', ...(closesLines ? ['works_at_zero'] : [])]
 })
 
 async function store(): Promise<void> {
-  const { id, works_done_bp: progress } = props.project
-  await setActualDay(props.project, 'finished', day.value)
-  if (works.length) {
-    const lines = works.map((work, i) => ({ ...work, done_hundredths: Math.round(Number(done[i]) * 100) }))
-    await changeTerms(props.project, { works: lines })
-  }
+  const { id, works_done_bp: progress } = edit.record
+  const day = form.actual_finished
+  await setActualDay(edit, 'finished', day)
+  if (works.value.length) await changeTerms(edit, { works: withDone(works.value, form.done) })
   const paid_bp = toBasisPoints(paid.value)
   if (progress === ALL_DONE && paid_bp === undefined) return
   // The report is today's, because the progress follows the latest one.
-  const body = { on: dateOf(), works_done_bp: ALL_DONE, paid_bp, text: `工程于${fullDay(day.value)}完工。` }
+  const body = { on: dateOf(), works_done_bp: ALL_DONE, paid_bp, text: `工程于${fullDay(day)}完工。` }
   await want(api.POST('/api/v1/staff/projects/{id}/reports', { params: { path: { id } }, body }))
 }
-const typed = { day, done, paid }
+const typed = { form, paid }
 </script>
 
 <template>
@@ -42,11 +49,18 @@ const typed = { day, done, paid }
     title="登记完工"
     deed="保存"
     :keep="typed"
+    :edit="edit"
     :run="store"
     :completion="project.completion"
     :supplies="supplies"
   >
-    <DateField v-model="day" label="完工日期" :min="project.dates.started?.actual" :max="dateOf()" required />
+    <DateField
+      v-model="form.actual_finished"
+      label="完工日期"
+      :min="project.dates.started?.actual"
+      :max="dateOf()"
+      required
+    />
     <PaidField v-model="paid" :project="project" />
     <p class="soft w">
       保存后，工程进度记为 100%。
@@ -57,7 +71,13 @@ const typed = { day, done, paid }
       {{ work.item }}（{{ describePlan(work)
       }}<template v-if="work.done_hundredths">，上次登记 {{ work.done_hundredths / 100 }}</template
       >）
-      <input v-model.number="done[i]" type="number" min="0" step="0.01" :required="!!work.quantity_hundredths" />
+      <input
+        v-model.number="form.done[nameDone(works, i)]"
+        type="number"
+        min="0"
+        step="0.01"
+        :required="!!work.quantity_hundredths"
+      />
     </label>
     <p v-if="works.length" class="ticks w">
       <label class="w"><input type="checkbox" required /> 以上完成量已经核对，与实际相符</label>

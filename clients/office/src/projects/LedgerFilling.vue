@@ -1,22 +1,23 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { api, want } from '../api/client'
+import { want } from '../api/client'
+import { useProjectEdit } from './edit'
 import StepDialog from './StepDialog.vue'
 import { changeTerms, type Project } from './writes'
 
 // Who is responsible. With fromScheme, the ledger is first filled from the scheme that has passed.
 const props = defineProps<{ project: Project; fromScheme?: boolean }>()
-const form = reactive({
-  responsible_unit: props.project.responsible_unit ?? '',
-  responsible_person: props.project.responsible_person ?? '',
-})
+const edit = useProjectEdit(
+  () => props.project,
+  ({ responsible_unit = '', responsible_person = '' }) => ({ responsible_unit, responsible_person }),
+)
+const { form } = edit
 let isFilled = !props.fromScheme
 
 async function store(): Promise<void> {
-  if (!isFilled)
-    await want(api.POST('/api/v1/staff/projects/{id}/fill-ledger', { params: { path: { id: props.project.id } } }))
+  const params = { path: { id: props.project.id } }
+  if (!isFilled) edit.record = await want(edit.POST('/api/v1/staff/projects/{id}/fill-ledger', { params }))
   isFilled = true
-  await changeTerms(props.project, form)
+  await changeTerms(edit, form)
 }
 </script>
 
@@ -24,6 +25,7 @@ async function store(): Promise<void> {
   <StepDialog
     :title="fromScheme ? '按方案填写台账' : '责任单位和责任人'"
     :deed="fromScheme ? '填入台账' : '保存'"
+    :edit="edit"
     :run="store"
     :completion="project.completion"
     :supplies="fromScheme ? ['works', 'budget', 'responsible'] : ['responsible']"

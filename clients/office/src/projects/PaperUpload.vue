@@ -4,14 +4,19 @@ import { uploadFiles } from '../api/files'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import { CODES, dateOf } from '../words'
+import { useProjectEdit } from './edit'
 import StepDialog from './StepDialog.vue'
 import { addPaper, setActualDay, type PaperKind, type Project } from './writes'
 
 const props = defineProps<{ project: Project; asked?: string }>() // asked: the kind of paper
 const KINDS = CODES.project_paper as Record<PaperKind, string>
 const form = reactive({ kind: (props.asked ?? '') as PaperKind, title: '', on: dateOf() })
-const tenderedOn = ref('')
-const asksTenderDay = computed(() => form.kind === 'tender' && !props.project.dates.tendered?.actual)
+const edit = useProjectEdit(
+  () => props.project,
+  ({ dates }) => ({ actual_tendered: dates.tendered?.actual ?? '' }),
+)
+const lacksTenderDay = !edit.form.actual_tendered
+const asksTenderDay = computed(() => form.kind === 'tender' && lacksTenderDay)
 const files = ref<File[]>([])
 // Representatives sign the report of an acceptance, so it is presumed to name them unless none took part.
 const ticked = ref<boolean>()
@@ -25,17 +30,17 @@ const supplies = computed((): string[] => {
 })
 
 async function store() {
-  if (asksTenderDay.value) await setActualDay(props.project, 'tendered', tenderedOn.value)
+  if (asksTenderDay.value) await setActualDay(edit, 'tendered', edit.form.actual_tendered)
   await addPaper(props.project, { ...form, readers: namesResidents.value ? 'office' : 'all', file_ids: await uploadFiles(files.value) })
 }
 </script>
 
 <template>
-  <StepDialog :title="'上传' + (asked ? KINDS[form.kind] : '材料')" deed="上传" :keep="form" :keep-for="asked" :run="store" :completion="project.completion" :supplies="supplies">
+  <StepDialog :title="'上传' + (asked ? KINDS[form.kind] : '材料')" deed="上传" :keep="form" :keep-for="asked" :edit="edit" :run="store" :completion="project.completion" :supplies="supplies">
     <label v-if="!asked">材料类型<select v-model="form.kind" required><option value="" disabled>请选择</option><option v-for="(words, kind) in KINDS" :key="kind" :value="kind">{{ words }}</option></select></label>
     <FileField v-model="files" label="文件（照片或者 PDF）" required />
     <DateField v-model="form.on" label="材料上的日期" required />
-    <DateField v-if="asksTenderDay" v-model="tenderedOn" label="招标日期" required />
+    <DateField v-if="asksTenderDay" v-model="edit.form.actual_tendered" label="招标日期" required />
     <label v-if="!asked" class="w">名称<input v-model="form.title" maxlength="100" :placeholder="KINDS[form.kind]" /></label>
     <p class="w ticks"><label class="w"><input v-model="namesResidents" type="checkbox" /> 有居民的姓名或签字，上传后只有街道和社区能打开</label></p>
   </StepDialog>

@@ -1,53 +1,44 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import type { Schema } from '../api/client'
 import FormButton from '../parts/FormButton.vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES } from '../words'
-import { termsOf } from './terms'
+import { moneyOf, useProjectEdit } from './edit'
+import { changeTerms } from './writes'
 
 // A project's zone (片区), and the money that its projects share.
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 
-const form = reactive({ zone: '', number: '', total_fen: 0, money_fen: {} as Record<string, number> })
-
-function fill(): void {
-  const { zone = '', number, zone_budget: shared } = props.project
-  const zeros = Object.fromEntries(Object.keys(CODES.invested_source).map((source) => [source, 0]))
-  Object.assign(form, {
+const edit = useProjectEdit(
+  () => props.project,
+  ({ zone = '', number, zone_budget: shared }) => ({
     zone,
     number,
-    total_fen: shared?.total_fen ?? 0,
-    money_fen: { ...zeros, ...shared?.money_fen },
-  })
-}
+    shared: { total_fen: shared?.total_fen ?? 0, money_fen: moneyOf(shared?.money_fen) },
+  }),
+)
+const { form } = edit
 
 async function store(): Promise<void> {
-  const { zone, number, ...shared } = form
+  const { zone, number, shared } = form
   // A project that joins a zone must not overwrite money that the form has not shown.
-  const body = {
-    ...termsOf(props.project),
-    zone,
-    number,
-    zone_budget: zone === props.project.zone ? shared : undefined,
-  }
-  await want(api.PUT('/api/v1/staff/projects/{id}', { params: { path: { id: props.project.id } }, body }))
+  await changeTerms(edit, { zone, number, zone_budget: zone === edit.record.zone ? shared : undefined })
   emit('changed')
 }
 </script>
 
 <template>
-  <FormButton words="片区" :run="store" @open="fill">
+  <FormButton words="片区" :edit="edit" :run="store">
     <label>片区名称（不属于片区的留空）<input v-model.trim="form.zone" maxlength="100" /></label>
     <label>项目编号<input v-model.trim="form.number" maxlength="32" required /></label>
     <p class="w soft">名称相同的项目属于一个片区，可以共用编号。各小区的名册、表决和进度仍然分开。</p>
-    <template v-if="form.zone === project.zone">
-      <YuanField v-model="form.total_fen" label="片区共用的总投资" />
+    <template v-if="form.zone === edit.record.zone">
+      <YuanField v-model="form.shared.total_fen" label="片区共用的总投资" />
       <YuanField
         v-for="(words, source) in CODES.invested_source"
         :key="source"
-        v-model="form.money_fen[source]!"
+        v-model="form.shared.money_fen[source]!"
         :label="words"
       />
       <p class="w soft">

@@ -1,24 +1,29 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import DateField from '../parts/DateField.vue'
 import { dateOf, fullDay } from '../words'
+import { useProjectEdit } from './edit'
 import StepDialog from './StepDialog.vue'
 import { setActualDay, type Project } from './writes'
 
 const props = defineProps<{ project: Project }>()
-const { planned, actual = '' } = props.project.dates.started ?? {}
-const day = ref(actual)
+const planned = props.project.dates.started?.planned
+const edit = useProjectEdit(
+  () => props.project,
+  ({ dates }) => ({ actual_started: dates.started?.actual ?? '' }),
+)
+const { form } = edit
 </script>
 
 <template>
   <StepDialog
     title="登记开工"
     deed="保存"
-    :run="() => setActualDay(project, 'started', day)"
+    :edit="edit"
+    :run="() => setActualDay(edit, 'started', form.actual_started)"
     :completion="project.completion"
     :supplies="['started']"
   >
-    <DateField v-model="day" label="开工日期" :max="dateOf()" required />
+    <DateField v-model="form.actual_started" label="开工日期" :max="dateOf()" required />
     <p v-if="planned" class="soft w">计划{{ fullDay(planned) }}开工。</p>
   </StepDialog>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import { asRefusal, Refusal } from '../api/refusal'
+import type { OpenEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import { completeStep, type Completion } from './completion'
 import { useRequiredMarks } from './required'
@@ -11,6 +12,7 @@ const props = defineProps<{
   title: string
   deed: string
   run: () => Promise<string | void> // resolves with a project's id if it has opened that project
+  edit?: OpenEdit
   keep?: object
   keepFor?: string
   completion?: Completion
@@ -53,6 +55,7 @@ useRequiredMarks(() => start.value?.closest('form'))
   <FormDialog
     :title="title"
     :deed="pending ? '再次确认' : deed"
+    :edit="edit"
     :keep="keep"
     :keep-for="keepFor"
     :run="store"

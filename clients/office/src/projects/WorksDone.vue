@@ -1,34 +1,38 @@
 <script setup lang="ts">
-import { computed, reactive } from 'vue'
+import { computed } from 'vue'
+import { doneOf, nameDone, useProjectEdit, withDone } from './edit'
 import StepDialog from './StepDialog.vue'
 import { changeTerms, describePlan, type Project } from './writes'
 
 // How much of each line of work is done. asked: the gap that it was opened for.
 const props = defineProps<{ project: Project; asked?: string }>()
-const done = reactive(props.project.works.map((work) => (work.done_hundredths ? work.done_hundredths / 100 : '')))
+const edit = useProjectEdit(
+  () => props.project,
+  ({ works }) => doneOf(works, (work) => work.done_hundredths),
+)
+const { form } = edit
+const lines = computed(() => withDone(edit.record.works, form))
 const supplies = computed((): string[] =>
-  props.project.works.every((work, i) => !work.quantity_hundredths || Number(done[i]) > 0) ? ['works_at_zero'] : [],
+  lines.value.every((work) => !work.quantity_hundredths || work.done_hundredths) ? ['works_at_zero'] : [],
 )
 
-async function store(): Promise<void> {
-  const works = props.project.works.map((work, i) => ({ ...work, done_hundredths: Math.round(Number(done[i]) * 100) }))
-  await changeTerms(props.project, { works })
-}
+const store = (): Promise<void> => changeTerms(edit, { works: lines.value })
 </script>
 
 <template>
   <StepDialog
     title="登记完成量"
     deed="保存"
-    :keep="{ done }"
+    :keep="form"
+    :edit="edit"
     :run="store"
     :completion="project.completion"
     :supplies="supplies"
   >
-    <label v-for="(work, i) in project.works" :key="i">
+    <label v-for="(work, i) in lines" :key="i">
       {{ work.item }}（{{ describePlan(work) }}）
       <input
-        v-model.number="done[i]"
+        v-model.number="form[nameDone(lines, i)]"
         type="number"
         min="0"
         step="0.01"

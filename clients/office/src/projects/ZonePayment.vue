@@ -1,22 +1,23 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
 import FormButton from '../parts/FormButton.vue'
 import { fullDay, yuan } from '../words'
+import { useProjectEdit } from './edit'
+import { toBasisPoints } from './writes'
 
 // The one share paid (支付进度) of the budget that a zone shares, and its form.
 const props = defineProps<{ project: Schema['StaffProjectBody']; payment: Schema['StaffZonePayment'] }>()
 const emit = defineEmits<{ changed: [] }>()
-const percent = ref<number | ''>('')
-
-function fill(): void {
-  percent.value = props.payment.given ? props.payment.paid_bp! / 100 : ''
-}
+const edit = useProjectEdit(
+  () => props.project,
+  ({ zone_payment: payment }) => ({ percent: payment?.given ? payment.paid_bp! / 100 : ('' as const) }),
+)
+const { form } = edit
 
 async function store(): Promise<void> {
-  const body = { paid_bp: percent.value === '' ? null : Math.round(percent.value * 100) }
+  const body = { paid_bp: toBasisPoints(form.percent) ?? null }
   const params = { path: { id: props.project.id } }
-  await want(api.PUT('/api/v1/staff/projects/{id}/zone-payment', { params, body }))
+  await want(edit.PUT('/api/v1/staff/projects/{id}/zone-payment', { params, body }))
   emit('changed')
 }
 </script>
@@ -36,13 +37,13 @@ async function store(): Promise<void> {
       words="填写支付进度"
       :title="`${project.zone}的支付进度`"
       opens-on="zone_paid"
+      :edit="edit"
       :run="store"
-      @open="fill"
     >
       <p class="w">{{ project.zone_projects }} 个小区共用投资 {{ yuan(project.zone_budget!.total_fen) }} 元。</p>
       <label>
         整个片区已支付（%）
-        <input v-model.number="percent" type="number" min="0" max="100" step="0.01" :required="!payment.given" />
+        <input v-model.number="form.percent" type="number" min="0" max="100" step="0.01" :required="!payment.given" />
       </label>
       <p class="w soft">
         月报的完成投资按这个比例计算。{{ payment.given ? '清空后，改按各小区一致的付款进度。' : '' }}

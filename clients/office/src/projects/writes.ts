@@ -1,5 +1,6 @@
 import { api, want, type Schema } from '../api/client'
 import { CODES } from '../words'
+import type { ProjectEdit } from './edit'
 import { termsOf, type Terms } from './terms'
 
 // The writes of which a step's form is made. All but addPaper can be repeated, so a form sends that one last.
@@ -13,11 +14,10 @@ const toParams = (project: Project) => ({ path: { id: project.id } })
 export const hasGap = (project: Project, code: string): boolean =>
   !!project.steps?.some((step) => [...step.missing, ...(step.optional ?? [])].some((gap) => gap.code === code))
 
-/** Changes some terms, and leaves the others as the server has them now. */
-export async function changeTerms(project: Project, changes: Partial<Terms>): Promise<void> {
-  const params = toParams(project)
-  const present = await want(api.GET('/api/v1/staff/projects/{id}', { params }))
-  await want(api.PUT('/api/v1/staff/projects/{id}', { params, body: { ...termsOf(present), ...changes } }))
+/** Changes some terms, and leaves the others as the edit's version has them. */
+export async function changeTerms(edit: ProjectEdit, changes: Partial<Terms>): Promise<void> {
+  const body = { ...termsOf(edit.record), ...changes }
+  edit.record = await want(edit.PUT('/api/v1/staff/projects/{id}', { params: toParams(edit.record), body }))
 }
 
 /** What is planned of a line of works. Its quantity done is needed only if one was planned. */
@@ -28,9 +28,9 @@ export const describePlan = (work: Project['works'][number]): string =>
 export const toBasisPoints = (percent: number | ''): number | undefined =>
   percent === '' ? undefined : Math.round(percent * 100)
 
-export async function setActualDay(project: Project, milestone: string, day: string): Promise<void> {
+export async function setActualDay(edit: ProjectEdit, milestone: string, day: string): Promise<void> {
   const body = { dates: { [milestone]: { actual: day } } }
-  await want(api.PUT('/api/v1/staff/projects/{id}/dates', { params: toParams(project), body }))
+  edit.record = await want(edit.PUT('/api/v1/staff/projects/{id}/dates', { params: toParams(edit.record), body }))
 }
 
 /** Stores a paper; without a title it is named after its kind. */
