@@ -1,6 +1,6 @@
 import createClient, { type Client } from 'openapi-fetch'
 import { reactive, shallowReactive, watch } from 'vue'
-import { send } from '../api/client'
+import { send, writeCount } from '../api/client'
 import { MERGED, Refusal } from '../api/refusal'
 import type { paths } from '../api/schema'
 import { session } from '../api/session'
@@ -66,13 +66,21 @@ async function nameColleague(refused: Response): Promise<string> {
 const refuseStale = (by: string): Refusal =>
   new Refusal(409, 'draft_changed', `${by}刚才改了这条记录，您的操作没有生效。页面已更新，请核对后再操作。`)
 
+/** Creates a record by PUT. It has no version yet. */
+export const writeNew: Writer = newWriter(send)
+
+function refreshPage(origin: Origin): void {
+  markOutdated(origin)
+  writeCount.value++ // the colleague's
+}
+
 /** Writes to a record without a form. If a colleague was first, the write is refused and the page loads again. */
 export function writeTo(record: object): Writer {
   const held = { ...originOf(record) }
   return newWriter(async (request) => {
     const answer = await sendGuarded(request, held)
     if (answer.status !== 412) return answer
-    markOutdated(held)
+    refreshPage(held)
     throw refuseStale(await nameColleague(answer))
   })
 }
@@ -142,7 +150,7 @@ export function useEdit<R extends object, F extends object>(
     if (answer.status !== 412) return answer
     const by = await nameColleague(answer)
     const latest = await (options.read ? options.read(edit.record) : (readAgain(origin) as Promise<R | undefined>))
-    markOutdated(origin)
+    refreshPage(origin)
     if (!latest) throw new Refusal(409, 'draft_changed', `${by}刚才改了这条记录，没有保存。请返回，核对后重新填写。`)
     merge(latest, by)
     throw new Refusal(412, MERGED, `${by}刚才改了这条记录，请核对后再保存。`)
