@@ -3,6 +3,7 @@ import { reactive, ref } from 'vue'
 import { loadAreas, useCounty, type Area } from '../api/areas'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import DeedButton from '../parts/DeedButton.vue'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -34,8 +35,12 @@ async function add() {
   if (area.type === 'street') [addedStreet.value, accountsMade.value] = [area, 0]
   await areas.refresh()
 }
+const renaming = useEdit(
+  (): Area | undefined => undefined,
+  ({ name }) => ({ name }),
+)
 async function rename(code: string) {
-  await want(api.PATCH('/api/v1/staff/areas/{code}', { params: { path: { code } }, body: { name: form.name } }))
+  await want(renaming.PATCH('/api/v1/staff/areas/{code}', { params: { path: { code } }, body: renaming.form }))
   await areas.refresh()
 }
 async function adoptCounty() {
@@ -134,10 +139,11 @@ async function adoptCounty() {
                 words="更名"
                 :title="area.name + '更名'"
                 :aria-label="area.name + '更名'"
+                :edit="renaming"
                 :run="() => rename(area.code)"
-                @open="form.name = area.name"
+                @open="renaming.open(area)"
               >
-                <label class="w">新名称<input v-model="form.name" required maxlength="30" /></label>
+                <label class="w">新名称<input v-model="renaming.form.name" required maxlength="30" /></label>
                 <p class="hint w">此后生成的文书使用新名称。已公布表决的召集人和已封存的结果不变。</p>
               </FormButton>
             </td>

@@ -2,8 +2,9 @@
 import { computed, reactive, ref } from 'vue'
 import { useAction } from '../api/action'
 import { loadAreas } from '../api/areas'
-import { api, want } from '../api/client'
-import { asRefusal } from '../api/refusal'
+import { api, want, type Schema } from '../api/client'
+import { asRefusal, Refusal } from '../api/refusal'
+import { writeTo } from '../drafts/useEdit'
 import ActionNote from '../parts/ActionNote.vue'
 import { newPassword, nextCommunityCode } from './communities'
 import PasswordSheet, { type NewAccount } from './PasswordSheet.vue'
@@ -22,6 +23,7 @@ const blankRow = () => ({
   password: newPassword(),
   error: '',
 })
+type Community = Schema['IdentityDivision']
 type Row = ReturnType<typeof blankRow>
 const rows = ref<Row[]>([blankRow()])
 const communities = reactive(new Set<string>())
@@ -35,23 +37,37 @@ const asksContact = (row: Row): boolean =>
   rows.value.find((other) => other.community === row.community) === row
 const isFinished = computed(() => communities.size > 0 && rows.value.every(isBlank))
 
-async function findOrAddCommunity(name: string): Promise<string> {
+async function findOrAddCommunity(name: string): Promise<Community> {
   const areas = await loadAreas()
   const stored = areas.find((a) => a.type === 'community' && a.code.startsWith(props.street) && a.name === name)
-  if (stored) return stored.code
+  if (stored) return stored
   const code = nextCommunityCode(props.street, areas)
-  return (await want(api.POST('/api/v1/staff/areas', { body: { code, name } }))).code
+  return want(api.POST('/api/v1/staff/areas', { body: { code, name } }))
+}
+
+const shownContacts = new Set<string>()
+
+/** The form does not show what a community has already, so that is shown once before it is replaced. */
+async function setContact(area: Community, telephone: string, address: string): Promise<void> {
+  const replaced = [
+    telephone && telephone !== area.telephone && area.telephone,
+    address && address !== area.address && area.address,
+  ].filter(Boolean)
+  const warning = `${area.name}已经填了“${replaced.join('，')}”。要改为您填的，请再提交一次。`
+  if (replaced.length && !shownContacts.has(warning)) {
+    shownContacts.add(warning)
+    throw new Refusal(409, '', warning)
+  }
+  const body = { name: area.name, telephone: telephone || area.telephone, address: address || area.address }
+  await want(writeTo(area).PATCH('/api/v1/staff/areas/{code}', { params: { path: { code: area.code } }, body }))
 }
 
 async function addRow({ community, telephone, address, name, username, password }: Row): Promise<void> {
   const area = await findOrAddCommunity(community)
-  if (telephone || address) {
-    const params = { path: { code: area } }
-    await want(api.PATCH('/api/v1/staff/areas/{code}', { params, body: { name: community, telephone, address } }))
-  }
+  if (telephone || address) await setContact(area, telephone, address)
   communities.add(community)
   if (!username) return
-  const body = { name, username, password, area, role: 'community' as const }
+  const body = { name, username, password, area: area.code, role: 'community' as const }
   const account = await want(api.POST('/api/v1/staff/accounts', { body }))
   accounts.push({ community, name, password, username: account.username, waits: !!account.awaits_confirmation })
 }

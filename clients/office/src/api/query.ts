@@ -1,4 +1,5 @@
-import { onScopeDispose, reactive, ref, shallowRef, watchEffect } from 'vue'
+import { onScopeDispose, reactive, ref, shallowRef, watch, watchEffect } from 'vue'
+import { holdsOutdated, outdated } from '../drafts/origins'
 import { asRefusal, type Refusal } from './refusal'
 
 const AGAIN = 10 // seconds after which a call that got no answer is sent again
@@ -9,7 +10,7 @@ export const unanswered = reactive(new Set<symbol>())
 /**
  * Loads what a page shows, again whenever something that `load` reads at once
  * changes. The old answer stays until the new one is there. Without a connection,
- * and after 429, it asks again by itself.
+ * after 429, and when a write has found it outdated, it asks again by itself.
  */
 export function useQuery<T>(load: () => Promise<T>) {
   const data = shallowRef<T>()
@@ -41,6 +42,7 @@ export function useQuery<T>(load: () => Promise<T>) {
   }
 
   watchEffect(() => void refresh())
+  watch(outdated, () => holdsOutdated(data.value) && refresh())
   onScopeDispose(() => {
     latest++
     clearTimeout(timer)

@@ -1,6 +1,6 @@
 import { api, type Schema } from '../api/client'
 import type { BoardItem } from '../board/board'
-import { findDays, saveFinished, sayDays, type DaysByEstate } from '../projects/finished'
+import { findDays, planFinished, sayDays, type DaysByEstate } from '../projects/finished'
 import { ESTATE_STAGES } from '../way/stages'
 import { count, fullDay } from '../words'
 import { byId, loadRow, send, type Batch, type Estate, type Plan } from './batch'
@@ -30,13 +30,14 @@ export function newSurveyBatch(body: Schema['StaffSurveyStart'], finished: () =>
     if (running) return { note: `“${running.title}”已经发布，不重复发起。公告和问卷请在进展表的“打印”里另打` }
     if (row.survey?.counting) return { note: `“${row.survey.title}”还没有出结果，不重复发起` }
     const days = findDays(finished(), estate_id)
-    const doubt = days ? undefined : findDoubt(row)
+    const enterDays = days && (await planFinished(estate_id, days))
+    const doubt = enterDays ? undefined : findDoubt(row)
     return {
-      note: `${fullDay(body.closes_at)}截止` + (days ? `。同时登记早已完工：${sayDays(days)}` : ''),
+      note: `${fullDay(body.closes_at)}截止` + (enterDays ? `。同时登记早已完工：${sayDays(days)}` : ''),
       warnings: doubt ? [doubt + '。仍要调查的，请勾选'] : [],
       isDoubtful: !!doubt,
       async run() {
-        if (days) await saveFinished(estate_id, days)
+        await enterDays?.()
         await send(() => api.POST('/api/v1/staff/estates/{id}/satisfaction-surveys', { ...byId(estate_id), body }))
       },
     }

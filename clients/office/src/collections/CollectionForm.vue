@@ -2,6 +2,7 @@
 import { computed, reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import ScopeFields from '../motions/ScopeFields.vue'
 import AudienceSize from '../parts/AudienceSize.vue'
 import DateField from '../parts/DateField.vue'
@@ -10,7 +11,7 @@ import HundredthsInput from '../parts/HundredthsInput.vue'
 import YuanField from '../parts/YuanField.vue'
 import type { Scheme } from '../schemes/scheme'
 import { CODES, dateOf } from '../words'
-import { proposeDraft, saveDraft, toDraft, type Detail, type Draft } from './collection'
+import { proposeDraft, toDraft, type Detail, type Draft } from './collection'
 
 const props = defineProps<{ estateId?: string; draft?: Detail; scheme?: Scheme }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
@@ -18,19 +19,18 @@ const router = useRouter()
 const estate = ref(props.draft?.estate_id ?? props.scheme?.estate_id ?? props.estateId ?? '')
 const UNCHOSEN = '' as Draft['basis'] // the form is not sent with it
 const proposed = props.scheme && proposeDraft(props.scheme)
-const form = reactive<Draft>(
-  props.draft
-    ? toDraft(props.draft)
-    : {
-        scope: { type: 'estate', id: estate.value },
-        title: '',
-        basis: UNCHOSEN,
-        amount_fen: 0,
-        due_on: '',
-        whole_yuan: true,
-        ...proposed,
-      },
-)
+const edit = props.draft && useEdit(() => props.draft, toDraft, { labels: { whole_yuan: '进位到整元' } })
+const form =
+  edit?.form ??
+  reactive<Draft>({
+    scope: { type: 'estate', id: estate.value },
+    title: '',
+    basis: UNCHOSEN,
+    amount_fen: 0,
+    due_on: '',
+    whole_yuan: true,
+    ...proposed,
+  })
 // What the owners have voted on needs no preview; any other amounts do.
 const isAsPassed = computed(
   () =>
@@ -42,15 +42,17 @@ const isAsPassed = computed(
 const hasExemptions = ref(false)
 const publishesAtOnce = computed(() => isAsPassed.value && !hasExemptions.value)
 const AMOUNTS = { per_home: '每户金额', per_m2: '每平方米金额', total_by_area: '筹资总额' }
-const losesExemptions = computed(() => !!props.draft?.exemptions.length && form.scope.id !== props.draft.scope.id)
+const losesExemptions = computed(() => !!edit?.record.exemptions.length && form.scope.id !== edit.record.scope.id)
 
 let createdId = '' // a refused publication is tried again with the same draft
 async function store() {
-  if (props.draft) {
-    await saveDraft(props.draft.id, losesExemptions.value ? { ...form, exemptions: [] } : form)
+  if (edit) {
+    const body = losesExemptions.value ? { ...form, exemptions: [] } : form
+    await want(edit.PUT('/api/v1/staff/collections/{id}', { params: { path: { id: edit.record.id } }, body }))
     return emit('stored')
   }
-  if (createdId) await saveDraft(createdId, form)
+  if (createdId)
+    await want(api.PUT('/api/v1/staff/collections/{id}', { params: { path: { id: createdId } }, body: form }))
   else createdId = (await want(api.POST('/api/v1/staff/collections', { body: form }))).id
   if (publishesAtOnce.value)
     await want(api.POST('/api/v1/staff/collections/{id}/publish', { params: { path: { id: createdId } } }))
@@ -65,6 +67,7 @@ const typed = { form, estate }
     :deed="publishesAtOnce ? '发布筹资' : '保存并预览'"
     :keep="typed"
     :keep-for="scheme?.id"
+    :edit="edit"
     :run="store"
     @close="$emit('close')"
   >

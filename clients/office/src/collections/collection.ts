@@ -1,4 +1,4 @@
-import { api, want, type Schema } from '../api/client'
+import { api, type Schema } from '../api/client'
 import type { Scheme } from '../schemes/scheme'
 import { area, CODES, dateOf, yuan } from '../words'
 
@@ -70,9 +70,6 @@ export function proposeDraft(scheme: Scheme): Draft {
     due_on: dateOf(new Date(Date.now() + DAYS_TO_PAY * 86_400_000)),
   }
 }
-
-export const saveDraft = (id: string, body: Draft) =>
-  want(api.PUT('/api/v1/staff/collections/{id}', { params: { path: { id } }, body }))
 
 export const loadSlips = (id: string, query: { building?: string; property_id?: string }) =>
   api.GET('/api/v1/staff/collections/{id}/slips.pdf', { params: { path: { id }, query }, parseAs: 'blob' })

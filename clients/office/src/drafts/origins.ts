@@ -1,4 +1,4 @@
-import { reactive, toRaw } from 'vue'
+import { shallowRef, toRaw } from 'vue'
 import { isFields } from './edits'
 
 // Where each object of an answer came from: the version of its record, and how to read it again.
@@ -19,15 +19,16 @@ export class Unversioned extends Error {}
 
 const sources = new WeakMap<Response, Source>()
 const origins = new WeakMap<object, Origin>()
-const outdated = reactive(new Map<string, number>()) // by URL
+const WRAPPERS = 3 // how deep a query's data may hold the objects of an answer
 
-/** Wraps a sender so that its reads can be repeated. A query loads again when its read is found to be outdated. */
+/** The read that a refused write has last shown to be outdated. */
+export const outdated = shallowRef<Source>()
+
+/** Wraps a sender so that its reads can be repeated. */
 export function traceReads(send: Send): Send {
   return async (request) => {
-    if (request.method !== 'GET') return send(request)
-    outdated.get(request.url) // subscribes the running query
     const answer = await send(request)
-    sources.set(answer, { url: request.url, send })
+    if (request.method === 'GET') sources.set(answer, { url: request.url, send })
     return answer
   }
 }
@@ -62,7 +63,14 @@ export function originOf(record: object): Origin {
 
 /** Makes the page load again what it shows of a record. */
 export function markOutdated({ source }: Origin): void {
-  if (source) outdated.set(source.url, (outdated.get(source.url) ?? 0) + 1)
+  if (source) outdated.value = { ...source }
+}
+
+export function holdsOutdated(data: unknown, depth = WRAPPERS): boolean {
+  if (typeof data !== 'object' || !data) return false
+  const origin = origins.get(toRaw(data))
+  if (origin) return origin.source?.url === outdated.value?.url
+  return depth > 0 && Object.values(data).some((part) => holdsOutdated(part, depth - 1))
 }
 
 /** Reads a record as it is now. Returns undefined if it is no longer where it was found. */

@@ -144,7 +144,9 @@ export function useEdit<R extends object, F extends object>(
 
   async function write(request: Request): Promise<Response> {
     if (edit.conflicts.length) throw new Refusal(409, '', CONFLICT_OPEN)
-    const origin = (held ??= { ...originOf(opened!) })
+    if (!opened) throw new Refusal(409, '', '内容还没有载入，请稍后再保存。')
+    held ??= { ...originOf(opened) }
+    const origin = held
     const answer = await sendGuarded(request, origin)
     if (answer.ok) edit.overtaken = undefined
     if (answer.status !== 412) return answer

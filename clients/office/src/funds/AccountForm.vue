@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import type { Purpose } from './purpose'
@@ -8,19 +8,26 @@ import type { Purpose } from './purpose'
 // Into which account households pay, and by when: they read it on the phone.
 const props = defineProps<{ purpose: Purpose; named: Schema['StaffPayAccountBody'] }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
-const last = props.named.waiting ?? props.named
-const form = reactive({ holder: '', bank: '', number: '', ...last.account, due_on: last.due_on ?? '' })
+const edit = useEdit(
+  () => props.named,
+  (named) => {
+    const last = named.waiting ?? named
+    return { holder: '', bank: '', number: '', ...last.account, due_on: last.due_on ?? '' }
+  },
+  { labels: { holder: '户名', bank: '开户行', number: '账号', due_on: '交款期限' } },
+)
+const { form } = edit
 
 async function store() {
   const { due_on, ...account } = form
   const query = { purpose_type: props.purpose.type, purpose_id: props.purpose.id }
-  await want(api.PUT('/api/v1/staff/ledger/account', { params: { query }, body: { account, due_on } }))
+  await want(edit.PUT('/api/v1/staff/ledger/account', { params: { query }, body: { account, due_on } }))
   emit('stored')
 }
 </script>
 
 <template>
-  <FormDialog title="收款账户" deed="提交复核" :keep="form" :run="store" @close="$emit('close')">
+  <FormDialog title="收款账户" deed="提交复核" :keep="form" :edit="edit" :run="store" @close="$emit('close')">
     <label class="w">户名<input v-model="form.holder" required minlength="2" maxlength="100" /></label>
     <label>开户行<input v-model="form.bank" required minlength="2" maxlength="100" /></label>
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>

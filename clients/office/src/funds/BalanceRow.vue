@@ -1,20 +1,30 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useAction } from '../api/action'
-import type { Schema } from '../api/client'
+import { api, want, type Schema } from '../api/client'
+import ConflictNote from '../drafts/ConflictNote.vue'
+import { useEdit } from '../drafts/useEdit'
 import ActionNote from '../parts/ActionNote.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import { day, yuan } from '../words'
-import { recordBalance } from './purpose'
+import { BALANCE_WORDING, recordBalance } from './purpose'
 
 // One home's maintenance fund; Enter saves it and goes on to the next home.
 const props = defineProps<{ home: Schema['HomeBalance']; asOf: string }>()
-const recorded = ref({ balance_fen: props.home.balance_fen, as_of: props.home.as_of })
-const fen = ref<number>()
+type Balance = Schema['StaffBalanceBody']
+const params = { path: { id: props.home.property_id } }
+const edit = useEdit(
+  (): Balance => props.home,
+  ({ balance_fen }) => ({ balance_fen }),
+  { ...BALANCE_WORDING, read: () => want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params })) },
+)
+const recorded = computed((): Balance => edit.record)
+const fen = ref<number>() // empty until she types, or chooses between two amounts
+watch(edit.form, ({ balance_fen }) => (fen.value = balance_fen ?? undefined), { flush: 'sync' })
 const row = ref<HTMLElement>()
 const store = useAction(async () => {
-  const stored = await recordBalance(props.home.property_id, fen.value!, props.asOf)
-  recorded.value = { balance_fen: stored.balance_fen, as_of: stored.as_of }
+  edit.form.balance_fen = fen.value!
+  edit.open(await recordBalance(edit, params.path.id, fen.value!, props.asOf))
   fen.value = undefined
   row.value?.nextElementSibling?.querySelector('input')?.focus()
 })
@@ -32,6 +42,7 @@ const store = useAction(async () => {
         <div><HundredthsInput v-model="fen" unit="元" required :aria-label="home.label + ' 账面余额'" /></div>
         <button :disabled="store.busy.value" :aria-label="'保存 ' + home.label">保存</button>
       </form>
+      <ConflictNote :edit="edit" />
       <ActionNote :refused="store.refused.value" />
     </td>
   </tr>

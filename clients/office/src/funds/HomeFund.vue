@@ -2,6 +2,7 @@
 import { reactive } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import FormButton from '../parts/FormButton.vue'
@@ -9,18 +10,23 @@ import HundredthsInput from '../parts/HundredthsInput.vue'
 import LoadState from '../parts/LoadState.vue'
 import YuanField from '../parts/YuanField.vue'
 import { CODES, dateOf, day, yuan } from '../words'
-import { recordBalance } from './purpose'
+import { BALANCE_WORDING, recordBalance } from './purpose'
 
 // A home's maintenance fund: what it holds, and what was raised for it.
 const props = defineProps<{ id: string; raised: Schema['StaffRaiseBody'][] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.id } }
 const fund = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params })))
-const balance = reactive({ fen: undefined as number | undefined, as_of: dateOf() })
+const edit = useEdit(
+  () => fund.data.value,
+  ({ balance_fen }) => ({ balance_fen: balance_fen ?? undefined, as_of: dateOf() }),
+  BALANCE_WORDING,
+)
+const balance = edit.form
 const raise = reactive({ amount_fen: 0, received_on: dateOf(), reference: '' })
 
 async function storeBalance() {
-  await recordBalance(props.id, balance.fen!, balance.as_of)
+  await recordBalance(edit, props.id, balance.balance_fen!, balance.as_of)
   await fund.refresh()
 }
 async function storeRaise() {
@@ -72,8 +78,8 @@ async function reverse(id: string, reason: string) {
         <label class="w">银行流水号或者收据号<input v-model="raise.reference" required maxlength="64" /></label>
         <p class="hint w">须先经业主表决同意筹集维修资金。另一位同事复核后计入余额。</p>
       </FormButton>
-      <FormButton words="登记余额" title="登记维修资金余额" :run="storeBalance">
-        <label>账面余额（元）<HundredthsInput v-model="balance.fen" unit="元" required /></label>
+      <FormButton words="登记余额" title="登记维修资金余额" :disabled="!fund.data.value" :edit="edit" :run="storeBalance">
+        <label>账面余额（元）<HundredthsInput v-model="balance.balance_fen" unit="元" required /></label>
         <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
       </FormButton>
     </div>

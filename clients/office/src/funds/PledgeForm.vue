@@ -2,6 +2,7 @@
 import { computed, reactive, ref, watch, watchEffect } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { writeTo } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
@@ -57,7 +58,7 @@ const balance = reactive({ fen: undefined as number | undefined, as_of: dateOf()
 
 async function store() {
   if (lacksBalance.value) {
-    await recordBalance(home.value, balance.fen!, balance.as_of)
+    await recordBalance(writeTo(fund.data.value!), home.value, balance.fen!, balance.as_of)
     await fund.refresh()
   }
   const who = type.value === 'household' ? { property_id: home.value } : { name: name.value.trim() || undefined }

@@ -8,9 +8,9 @@ import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, fullDay, yuan } from '../words'
 import { formatPledged, formatReceived, isUnpriced, nameKind } from './offers'
 import { describePayer } from './payers'
-import { whoPledged, type Ground, type Pledge } from './purpose'
+import { whoPledged, type Pledge } from './purpose'
 import VoucherForm from './VoucherForm.vue'
-import FormButton from '../parts/FormButton.vue'
+import PledgeGround from './PledgeGround.vue'
 import PledgeVouchers from './PledgeVouchers.vue'
 
 defineProps<{ pledges: Pledge[]; total: number }>()
@@ -41,11 +41,7 @@ function closeEntry(): void {
   emit('changed')
 }
 const opened = ref<Pledge>()
-const ground = ref<Ground>()
-async function storeGround(id: string) {
-  await want(api.PUT('/api/v1/staff/pledges/{id}/ground', { params: { path: { id } }, body: { ground: ground.value! } }))
-  emit('changed')
-}
+const grounded = ref<Pledge>()
 const certificate = useAction((p: Pledge) =>
   saveFile(api.GET('/api/v1/staff/pledges/{id}/certificate.pdf', { params: { path: { id: p.id } }, parseAs: 'blob' }), whoPledged(p) + '出资证明.pdf'),
 )
@@ -61,10 +57,7 @@ const certificate = useAction((p: Pledge) =>
         <tr v-for="p in pledges" :key="p.id">
           <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span> <span v-if="p.said_paid_on" class="tag wait">{{ fullDay(p.said_paid_on) }}说已交</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}</td>
           <td class="n row-actions">
-            <FormButton v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" words="出资依据" title="财政出资依据" :run="() => storeGround(p.id)" @open="ground = p.ground">
-              <label class="w">政策依据<select v-model="ground" required><option v-for="(words, code) in CODES.fiscal_ground" :key="code" :value="code">{{ words }}</option></select></label>
-              <p class="hint w">适用于此后登记的到账；已登记的凭证保留原依据。</p>
-            </FormButton>
+            <button v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" @click="grounded = p">出资依据</button>
             <RouterLink v-if="p.collection_id" :to="'/funds/collections/' + p.collection_id">{{ p.collection_title }}</RouterLink>
             <button v-else-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
             <button v-if="p.to_come_fen && !isPaidByDoor(p)" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
@@ -78,6 +71,7 @@ const certificate = useAction((p: Pledge) =>
       </tbody>
     </table>
     <slot />
+    <PledgeGround v-if="grounded" :id="grounded.id" @close="grounded = undefined" @stored="emit('changed')" />
     <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
     <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
     <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">

@@ -1,4 +1,5 @@
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import type { Writer } from '../drafts/useEdit'
 import { CODES } from '../words'
 
 export type Purpose = Schema['PurposeBody']
@@ -13,6 +14,8 @@ export const nameOf = (c: Pledge['contributor']) => c.label || c.name || CODES.c
 export const whoPledged = (pledge: Pledge) => nameOf(pledge.contributor)
 export const filesOf = (voucher: { id: string }, ids: string[] = []) => ids.map((id) => `/api/v1/staff/receipts/${voucher.id}/files/${id}`)
 
+export const BALANCE_WORDING = { labels: { balance_fen: '账面余额', as_of: '对账日期' } }
+
 /** Records what a home's maintenance fund holds. */
-export const recordBalance = (id: string, balance_fen: number, as_of: string) =>
-  want(api.PUT('/api/v1/staff/properties/{id}/maintenance-fund', { params: { path: { id } }, body: { balance_fen, as_of } }))
+export const recordBalance = (writer: Writer, id: string, balance_fen: number, as_of: string) =>
+  want(writer.PUT('/api/v1/staff/properties/{id}/maintenance-fund', { params: { path: { id } }, body: { balance_fen, as_of } }))

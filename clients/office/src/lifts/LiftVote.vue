@@ -1,8 +1,8 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { useRouter } from 'vue-router'
-import { allPages, api, want } from '../api/client'
+import { allPages, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import type { Plan } from './terms'
 import { draftVote } from './vote'
@@ -12,30 +12,40 @@ const props = defineProps<{ plan: Plan }>()
 const emit = defineEmits<{ close: []; drafted: []; named: [] }>()
 const router = useRouter()
 const NEW = 'new'
-const motion = ref('')
-const motions = useQuery(async () => {
+const edit = useEdit(
+  () => props.plan,
+  ({ motion_id = '' }) => ({ motion_id }),
+  { labels: { motion_id: '表决' }, values: { motion_id: nameVote }, others: ({ version }) => ({ 方案版本: version }) },
+)
+const { form } = edit
+form.motion_id = '' // the linked vote is not offered
+const motions = useQuery(async (): Promise<Schema['StaffMotionBody'][]> => {
   const { items } = await want(allPages.GET('/api/v1/staff/motions'))
   const lifts = items.filter((m) => m.subject === 'lift' && m.scope.id === props.plan.unit_id && m.status !== 'cancelled' && !m.ended)
     .filter((m) => m.status !== 'draft' || !m.version_sm3) // such a draft is worded for another version
     .filter((m) => m.id !== props.plan.motion_id)
-  if (!lifts.length) motion.value = NEW
+  if (!lifts.length) form.motion_id = NEW
   return lifts
 })
+function nameVote(id: string): string {
+  return id === NEW ? '按这个方案新建表决' : (motions.data.value?.find((m) => m.id === id)?.title ?? '另一次表决')
+}
+
 async function store() {
-  if (motion.value === NEW) {
-    const address = await draftVote(props.plan.id!)
+  if (form.motion_id === NEW) {
+    const address = await draftVote(edit)
     emit('drafted')
     return router.push(address)
   }
-  await want(api.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id! } }, body: { motion_id: motion.value } }))
+  await want(edit.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id! } }, body: form }))
   emit('named')
 }
 </script>
 
 <template>
-  <FormDialog :title="plan.title + '由哪一次表决决定'" :deed="motion === NEW ? '新建表决' : '确定'" :run="store" @close="$emit('close')">
-    <label class="w">表决<select v-model="motion" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option><option :value="NEW">按这个方案新建表决</option></select></label>
-    <p v-if="motion === NEW" class="hint w">先建草稿，核对后再发布。</p>
-    <p v-else-if="motion" class="hint w">请先核对那次表决的全文，写的应是这一版方案。</p>
+  <FormDialog :title="plan.title + '由哪一次表决决定'" :deed="form.motion_id === NEW ? '新建表决' : '确定'" :edit="edit" :run="store" @close="$emit('close')">
+    <label class="w">表决<select v-model="form.motion_id" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option><option :value="NEW">按这个方案新建表决</option></select></label>
+    <p v-if="form.motion_id === NEW" class="hint w">先建草稿，核对后再发布。</p>
+    <p v-else-if="form.motion_id" class="hint w">请先核对那次表决的全文，写的应是这一版方案。</p>
   </FormDialog>
 </template>

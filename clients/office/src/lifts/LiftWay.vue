@@ -41,14 +41,15 @@ const notes = computed((): Record<number, string> => {
 })
 
 const isVoting = ref(false)
-const recorded = ref<Step>()
+const recorded = ref<{ step: Step; proposed: { begun_on: string; done_on: string } }>()
 onAskedForm(['ask_owners'], () => (isVoting.value = true))
 onAskedForm(['collect_signatures'], () => emit('sign'))
 onAskedForm(['record_step'], () => {
   const { next, step_begun_on: begunOn, step_done_on: doneOn } = way.value
   const step = props.page.steps.items.find((s) => s.step === next?.target_id)
   const isInOrder = !step?.begun_on || !doneOn || step.begun_on <= doneOn
-  recorded.value = step && { ...step, begun_on: step.begun_on ?? begunOn, done_on: isInOrder ? doneOn : undefined }
+  const proposed = { begun_on: step?.begun_on ?? begunOn ?? '', done_on: (isInOrder && doneOn) || '' }
+  recorded.value = step && { step, proposed }
 })
 
 /** The vote is drafted on another page, which then leads on. */
@@ -85,7 +86,7 @@ function leadOn(): void {
   </section>
   <p v-if="omissions && !isDone" class="told lacking-line">还缺：{{ omissions }}。</p>
   <LiftVote v-if="isVoting" :plan="page.plan" @close="isVoting = false" @drafted="leadOn" @named="emit('changed')" />
-  <StepDialog v-if="recorded" :id="id" :step="recorded" @close="recorded = undefined" @stored="emit('changed')" />
+  <StepDialog v-if="recorded" :id="id" v-bind="recorded" @close="recorded = undefined" @stored="emit('changed')" />
 </template>
 
 <style scoped>

@@ -1,7 +1,8 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { ref } from 'vue'
+import { want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
@@ -9,18 +10,23 @@ import FormDialog from '../parts/FormDialog.vue'
 // Records the estate's own rule that who stays silent follows the majority (从多数).
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
 const emit = defineEmits<{ close: []; changed: [] }>()
-const form = reactive({ rule: '业主大会议事规则', clause: '', quote: '', adopted_on: '', ...props.motion.silence_rule })
+const edit = useEdit(
+  () => props.motion,
+  ({ silence_rule }) => ({ rule: '业主大会议事规则', clause: '', quote: '', adopted_on: '', ...silence_rule }),
+  { labels: { rule: '文件名称', clause: '条款', quote: '条款原文', adopted_on: '通过日期' } },
+)
+const { form } = edit
 const files = ref<File[]>([])
 
 async function store() {
   const body = { ...form, file_ids: await uploadFiles(files.value) }
-  await want(api.PUT('/api/v1/staff/motions/{id}/silence-rule', { params: { path: { id: props.motion.id } }, body }))
+  await want(edit.PUT('/api/v1/staff/motions/{id}/silence-rule', { params: { path: { id: props.motion.id } }, body }))
   emit('changed')
 }
 </script>
 
 <template>
-  <FormDialog title="从多数规则" deed="保存" :keep="form" :run="store" @close="$emit('close')">
+  <FormDialog title="从多数规则" deed="保存" :keep="form" :edit="edit" :run="store" @close="$emit('close')">
     <p class="hint w">
       小区规约约定“未参与表决的业主视为同意多数意见”的，在此登记。仅作为参考列在结果旁，不改变表决结果。
     </p>

@@ -127,7 +127,7 @@ const handlers = { close, stored }
       <FinishForm v-if="asked === 'finish'" :project="p" v-on="handlers" />
       <MilestoneForm v-if="asked === 'milestones'" :project="p" v-on="handlers" />
       <AcceptanceForm v-if="asked === 'acceptance'" :project="p" :asked="gap" v-on="handlers" />
-      <FinishedDialog v-if="asked === 'correct_finished'" corrects :estate-id="p.estate_id" :name="p.estate" :accepted-on="p.dates.accepted?.actual" :handed-over-on="p.dates.handed_over?.actual" v-on="handlers" />
+      <FinishedDialog v-if="asked === 'correct_finished'" corrects :estate-id="p.estate_id" :name="p.estate" v-on="handlers" />
       <ProgressReport v-if="asked === 'report'" :project="p" v-on="handlers" />
       <PaperUpload v-if="asked === 'paper'" :project="p" :asked="gap" v-on="handlers" />
       <WorksDone v-if="asked === 'done'" :project="p" :asked="gap" v-on="handlers" />

@@ -1,6 +1,7 @@
 import { api, type Schema } from '../api/client'
 import { byId, send, type Batch, type Estate, type Plan } from '../batch/batch'
 import { may } from '../board/board'
+import { writeTo, type Writer } from '../drafts/useEdit'
 import { fullDay } from '../words'
 
 // 早已完工: an estate that was renewed before Gongdi came is entered with two days.
@@ -36,14 +37,23 @@ export function findDays(all: DaysByEstate, estateId: string): FinishedDays | un
 export const sayDays = (days: FinishedDays): string =>
   `${fullDay(days.accepted_on)}验收，${fullDay(days.handed_over_on)}移交`
 
-export const saveFinished = (estateId: string, body: FinishedDays): Promise<unknown> =>
-  send(() => api.PUT('/api/v1/staff/estates/{id}/finished', { ...byId(estateId), body }))
+export const saveFinished = (writer: Writer, estateId: string, body: FinishedDays): Promise<unknown> =>
+  send(() => writer.PUT('/api/v1/staff/estates/{id}/finished', { ...byId(estateId), body }))
+
+/** Returns the act of a batch that enters an estate's days, unless a colleague has brought the estate further. */
+export async function planFinished(estateId: string, days: FinishedDays): Promise<Plan['run']> {
+  const way = await send(() => api.GET('/api/v1/staff/estates/{id}/way', byId(estateId)))
+  if (!mayEnterFinished(way)) return undefined
+  const writer = writeTo(way)
+  return () => saveFinished(writer, estateId, days)
+}
 
 export function newFinishedBatch(all: () => DaysByEstate): Batch {
-  function plan({ estate_id }: Estate): Promise<Plan> {
+  async function plan({ estate_id }: Estate): Promise<Plan> {
     const days = findDays(all(), estate_id)
-    if (!days) return Promise.resolve({ note: '没有填写日期' })
-    return Promise.resolve({ note: sayDays(days), run: () => saveFinished(estate_id, days) })
+    if (!days) return { note: '没有填写日期' }
+    const run = await planFinished(estate_id, days)
+    return { note: run ? sayDays(days) : '已经登记过完工，或者已在逐步办理，这里不改', run }
   }
   return { plan }
 }

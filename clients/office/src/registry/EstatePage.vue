@@ -138,7 +138,7 @@ const NEW_THINGS = {
         <EndingList :of="id" />
       </div>
       <EstateFindings v-if="findings" :estate="findings" @close="findings = undefined" />
-      <FinishedDialog v-if="asked === 'finished'" :estate-id="id" :name="e.name" :accepted-on="e.accepted_on" @close="asked = ''" />
+      <FinishedDialog v-if="asked === 'finished'" :estate-id="id" :name="e.name" @close="asked = ''" />
       <ProjectOpening v-if="asked === 'open_project'" :estate-id="id" :name="e.name" @close="asked = ''" />
     </template>
   </LoadState>

@@ -59,7 +59,7 @@ const publicityStep = computed(() => {
     <DownloadButton v-if="isBeingShown" class="go" :name="scheme.title + '公示.pdf'" :load="loadPoster">打印公示</DownloadButton>
   </template>
   <SchemePublish v-if="confirming" :scheme="scheme" @close="confirming = false" @published="$emit('changed')" />
-  <SchemeVote v-if="naming" :id="scheme.id" @close="naming = false" @named="$emit('changed')" />
+  <SchemeVote v-if="naming" :scheme="scheme" @close="naming = false" @named="$emit('changed')" />
   <DeedDialog v-if="withdrawing" title="撤回这个方案？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="withdrawing = false">
     <p>{{ scheme.title }}。撤回后不能恢复，要重新写。</p>
   </DeedDialog>

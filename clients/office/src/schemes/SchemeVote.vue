@@ -1,13 +1,13 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { allPages, api, want } from '../api/client'
+import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
+import type { Scheme } from './scheme'
 
 // Names a vote that was drafted by hand as the one on a scheme's present version.
-const props = defineProps<{ id: string }>()
+const props = defineProps<{ scheme: Scheme }>()
 const emit = defineEmits<{ close: []; named: [] }>()
-const motion = ref('')
 const motions = useQuery(async () => {
   const lists = await Promise.all(
     (['draft', 'scheduled'] as const).map((status) =>
@@ -16,18 +16,26 @@ const motions = useQuery(async () => {
   )
   return lists.flatMap((list) => list.items).filter((m) => m.subject === 'scheme')
 })
+const nameVote = (id: string): string => motions.data.value?.find((m) => m.id === id)?.title ?? '另一次表决'
+const edit = useEdit(
+  () => props.scheme,
+  ({ motion_id = '' }) => ({ motion_id }),
+  { labels: { motion_id: '表决' }, values: { motion_id: nameVote }, others: ({ version }) => ({ 方案版本: version }) },
+)
+const { form } = edit
+
 async function store() {
-  const params = { path: { id: props.id } }
-  await want(api.PUT('/api/v1/staff/schemes/{id}/motion', { params, body: { motion_id: motion.value } }))
+  const params = { path: { id: props.scheme.id } }
+  await want(edit.PUT('/api/v1/staff/schemes/{id}/motion', { params, body: form }))
   emit('named')
 }
 </script>
 
 <template>
-  <FormDialog title="关联已有表决" deed="确定" :run="store" @close="$emit('close')">
+  <FormDialog title="关联已有表决" deed="确定" :edit="edit" :run="store" @close="$emit('close')">
     <label class="w">
       表决
-      <select v-model="motion" required>
+      <select v-model="form.motion_id" required>
         <option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.scope.label }}：{{ m.title }}</option>
       </select>
     </label>

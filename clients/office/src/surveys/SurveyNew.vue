@@ -6,6 +6,7 @@ import { api, want, type Schema } from '../api/client'
 import { saveFile } from '../api/files'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
+import { writeTo } from '../drafts/useEdit'
 import { daysAhead } from '../motions/draft'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
@@ -115,7 +116,7 @@ const unfinished = useQuery(async () => {
   const id = ratedEstateId.value
   if (!id) return []
   const { estate, way } = await want(api.GET('/api/v1/staff/estates/{id}/page', { params: { path: { id } } }))
-  return mayEnterFinished(way) ? [{ estate_id: id, name: estate.name }] : []
+  return mayEnterFinished(way) ? [{ estate_id: id, name: estate.name, way }] : []
 })
 const offeredId = computed((): string => unfinished.data.value?.[0]?.estate_id ?? '') // kept days of others do not count
 const finishedDays = computed(() => findDays(finished.value, offeredId.value))
@@ -131,7 +132,10 @@ const check = useAction(async () => {
 })
 let draftId = '' // of a draft whose publication was refused: the next try publishes that one
 async function publish() {
-  if (finishedDays.value) await saveFinished(offeredId.value, finishedDays.value)
+  if (finishedDays.value) {
+    await saveFinished(writeTo(unfinished.data.value![0]!.way), offeredId.value, finishedDays.value)
+    await unfinished.refresh() // a refused publication is tried again without the days
+  }
   const body = { title: form.title, intro: form.intro, anonymous: form.anonymous, by_door: form.by_door && !form.anonymous, questions: questions.value, unit: unit.value, fairly_counts: form.fairly_counts, audience: form.audience, opens_at: form.opens_at, closes_at: form.closes_at }
   const saving = draftId
     ? api.PUT('/api/v1/staff/surveys/{id}', { params: { path: { id: draftId } }, body: body as never })
