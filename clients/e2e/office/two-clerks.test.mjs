@@ -10,7 +10,7 @@ import { fill, inspect, makeEstate, today } from './tasks.mjs'
 const at = deskOf('street', 'community', 'admin')
 const atOtherDesk = deskOf('admin')
 const token = await logIn('street')
-const colleagueName = (await call(await logIn('community'), 'GET', '/me')).name
+const colleagueName = (await call(await logIn('community'), 'GET', '/session')).name
 
 async function makeProject() {
   const estate = await makeEstate(token, '同改')
@@ -44,9 +44,8 @@ test('changes of different fields both stand after one more press', async () => 
   await fill(colleague.dialog, { 施工单位: '二建' })
   await colleague.send('保存')
   await colleague.click('上传进度')
-  await fill(colleague.dialog, { 工程进度: '60' })
-  await colleague.dialog.locator('button.go').click()
-  await colleague.dialog.waitFor({ state: 'detached' })
+  await fill(colleague.dialog, { 工程做到: '60' })
+  await colleague.send('上传')
 
   assert.equal(
     await meetConflict(clerk),
@@ -76,7 +75,9 @@ test('of the same field she sees both values, and must choose', async () => {
   await clerk.dialog.getByRole('button', { name: '保存', exact: true }).click()
   await clerk.dialog.getByText('请先选择保留哪一份').waitFor()
   assert.equal((await call(token, 'GET', path)).supervisor, '方正监理公司')
-  await row('施工单位').getByRole('button', { name: `用${colleagueName}填的` }).click()
+  await row('施工单位')
+    .getByRole('button', { name: `用${colleagueName}填的` })
+    .click()
   await inspect(clerk.page, 'two-clerks-chosen')
   await clerk.send('保存')
   const { supervisor, contractor } = await call(token, 'GET', path)
@@ -140,7 +141,10 @@ test('a new due day leaves the waiting correction of the account number', async 
   await fill(colleague.dialog, { 账号: '6200000000000002' })
   await colleague.send('提交复核')
 
-  assert.match(await meetConflict(clerk, '提交复核'), /账号 6200000000000001 → 6200000000000002。 您改的「交款期限」还在/)
+  assert.match(
+    await meetConflict(clerk, '提交复核'),
+    /账号 6200000000000001 → 6200000000000002。 您改的「交款期限」还在/,
+  )
   await inspect(clerk.page, 'two-clerks-pay-account')
   await clerk.send('提交复核')
   const { waiting } = await call(token, 'GET', path)

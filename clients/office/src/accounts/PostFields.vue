@@ -31,7 +31,8 @@ function resetArea() {
 
 defineExpose({
   nameArea: (code: string): string | undefined => areas.data.value?.find((a) => a.code === code)?.name,
-  nameDepartment: (code: string): string | undefined => departments.data.value?.items.find((d) => d.code === code)?.name,
+  nameDepartment: (code: string): string | undefined =>
+    departments.data.value?.items.find((d) => d.code === code)?.name,
 })
 </script>
 

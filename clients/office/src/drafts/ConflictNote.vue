@@ -11,7 +11,9 @@ const conflicts = computed((): Edit[] =>
   props.edit.conflicts.map((conflict) => ({ ...conflict, to: valueAt(props.edit.form, conflict.path) })),
 )
 const quote = (edits: Edit[]): string =>
-  Array.from(new Set(edits.map(({ path }) => `「${describePath(props.edit.form, path, props.edit.wording)}」`))).join('')
+  Array.from(new Set(edits.map(({ path }) => `「${describePath(props.edit.form, path, props.edit.wording)}」`))).join(
+    '',
+  )
 const typed = computed((): string => quote(props.edit.listTyped()))
 const hasChosen = ref(false)
 

@@ -1,11 +1,12 @@
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue'
+import type { Wording } from './describe'
 import { isApplicable, valueAt } from './edits'
 import type { Kept } from './useKept'
 
 // Says that a form was restored, and asks about the fields that somebody else has changed meanwhile.
 const EditTable = defineAsyncComponent(() => import('./EditTable.vue'))
-const props = defineProps<{ kept: Kept }>()
+const props = defineProps<{ kept: Kept; wording?: Wording }>()
 const present = computed(() => props.kept.read())
 const conflicts = computed(() => props.kept.conflicts.map((e) => ({ ...e, from: valueAt(present.value, e.path) })))
 const mayApply = computed(() => conflicts.value.some((edit) => isApplicable(present.value, edit)))
@@ -15,7 +16,7 @@ const mayApply = computed(() => conflicts.value.some((edit) => isApplicable(pres
   <div v-if="conflicts.length" class="told kept w" role="alert">
     <p>以下内容在您填写之后另有改动，表中现在是最新的内容。请选择保留哪一份，也可以复制后自行合并。</p>
     <p>选择之后才能保存和发布。</p>
-    <EditTable :edits="conflicts" :root="present" from="现在的" to="您填写的" />
+    <EditTable :edits="conflicts" :root="present" :wording="wording" from="现在的" to="您填写的" />
     <p class="ends">
       <button type="button" @click="kept.resolve(false)">保留现在的</button>
       <button v-if="mayApply" type="button" @click="kept.resolve(true)">改用我填写的</button>

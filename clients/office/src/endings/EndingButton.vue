@@ -60,7 +60,10 @@ function dropPreview(): void {
 }
 
 // What was previewed is not what a merged form would do.
-watch(() => [props.edit?.overtaken, props.edit?.conflicts], ([overtaken]) => overtaken && dropPreview())
+watch(
+  () => [props.edit?.overtaken, props.edit?.conflicts],
+  ([overtaken]) => overtaken && dropPreview(),
+)
 
 /** Uploads one choice of files once, however often the form is sent. */
 async function uploadPapers(): Promise<string[] | undefined> {

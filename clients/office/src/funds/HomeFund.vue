@@ -78,7 +78,13 @@ async function reverse(id: string, reason: string) {
         <label class="w">银行流水号或者收据号<input v-model="raise.reference" required maxlength="64" /></label>
         <p class="hint w">须先经业主表决同意筹集维修资金。另一位同事复核后计入余额。</p>
       </FormButton>
-      <FormButton words="登记余额" title="登记维修资金余额" :disabled="!fund.data.value" :edit="edit" :run="storeBalance">
+      <FormButton
+        words="登记余额"
+        title="登记维修资金余额"
+        :disabled="!fund.data.value"
+        :edit="edit"
+        :run="storeBalance"
+      >
         <label>账面余额（元）<HundredthsInput v-model="balance.balance_fen" unit="元" required /></label>
         <DateField v-model="balance.as_of" label="对账日期" :max="dateOf()" required />
       </FormButton>

@@ -34,7 +34,15 @@ async function store() {
 </script>
 
 <template>
-  <FormDialog :title="step.name" deed="保存" :keep="form" :keep-for="id" :edit="edit" :run="store" @close="$emit('close')">
+  <FormDialog
+    :title="step.name"
+    deed="保存"
+    :keep="form"
+    :keep-for="id"
+    :edit="edit"
+    :run="store"
+    @close="$emit('close')"
+  >
     <DateField v-model="form.begun_on" label="开始办理" :max="today" />
     <DateField v-model="form.done_on" label="办结（未办完的留空）" :max="today" :required="isEmpty" />
     <label class="w">说明<input v-model="form.note" maxlength="500" /></label>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { nextTick, onUnmounted } from 'vue'
+import { nextTick, onUnmounted, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { Refusal } from '../api/refusal'
@@ -39,13 +39,15 @@ const act = useAction(async () => {
   else emit('close')
   if (!props.stays || isClosed) kept?.finish()
 })
+// A choice answers the refusal that asked for it.
+watch(() => props.edit?.conflicts, () => (act.refused.value = undefined))
 </script>
 
 <template>
   <ModalDialog :title="title" @close="$emit('close')">
     <form :key="kept?.turn" class="form" @submit.prevent="act.run()">
       <slot />
-      <KeptNote v-if="kept" class="first" :kept="kept" />
+      <KeptNote v-if="kept" class="first" :kept="kept" :wording="edit?.wording" />
       <ConflictNote v-if="edit" :edit="edit" />
       <ActionNote class="w" :refused="act.refused.value" />
       <p class="w ends"><button type="button" @click="$emit('close')">返回</button><button class="go" :disabled="act.busy.value">{{ deed }}</button></p>

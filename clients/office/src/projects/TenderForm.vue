@@ -52,7 +52,9 @@ async function store(): Promise<void> {
     <FileField v-if="asksPaper" v-model="files" label="中标（比选）材料" required />
     <template v-if="asksContractor">
       <label>施工单位<input v-model.trim="form.firm.contractor" required maxlength="100" /></label>
-      <label>现场电话（向居民公开）<input v-model.trim="form.firm.contractor_telephone" type="tel" maxlength="40" /></label>
+      <label
+        >现场电话（向居民公开）<input v-model.trim="form.firm.contractor_telephone" type="tel" maxlength="40"
+      /></label>
     </template>
     <p v-else class="soft w">施工单位由街道或社区登记。</p>
   </StepDialog>
