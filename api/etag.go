@@ -9,13 +9,13 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"gongdi/internal/store"
-	"gongdi/service/support/drafts"
+	"gongdi/service/support/versions"
 )
 
 // draftKinds maps the first path segment below /api/v1/staff to the kind of draft that it serves.
-var draftKinds = map[string]drafts.Kind{
-	"motions": drafts.Vote, "assemblies": drafts.Vote, "notices": drafts.Notice, "surveys": drafts.Survey,
-	"schemes": drafts.Scheme, "lift-plans": drafts.LiftPlan, "collections": drafts.Collection,
+var draftKinds = map[string]versions.Kind{
+	"motions": versions.Vote, "assemblies": versions.Vote, "notices": versions.Notice, "surveys": versions.Survey,
+	"schemes": versions.Scheme, "lift-plans": versions.LiftPlan, "collections": versions.Collection,
 }
 
 // draftRoutes lists the routes that carry the ETag of a draft, such as an unpublished motion or notice. Each entry is a
@@ -29,7 +29,7 @@ var draftRoutes = []string{
 
 // draftKindOf returns the kind of draft that a route serves, or nil unless the route matches both draftKinds and
 // draftRoutes.
-func draftKindOf(r Route) drafts.Kind {
+func draftKindOf(r Route) versions.Kind {
 	name, below, _ := strings.Cut(strings.TrimPrefix(r.Path, "/api/v1/staff/"), "/")
 	if !slices.Contains(draftRoutes, r.Method+" "+below) {
 		return nil
@@ -47,11 +47,11 @@ type draftInContext struct{}
 
 // beginDraftRequest stores the request's If-Match versions in the context. For a GET it reads the draft's current
 // version, before anything else is loaded.
-func (a *API) beginDraftRequest(ctx context.Context, kind drafts.Kind, hc huma.Context) (context.Context, error) {
-	request := draftRequest{a.drafts.Expect(kind, hc.Param("id"), parseIfMatch(hc.Header("If-Match"))), hc.SetHeader}
+func (a *API) beginDraftRequest(ctx context.Context, kind versions.Kind, hc huma.Context) (context.Context, error) {
+	request := draftRequest{a.versions.Expect(kind, hc.Param("id"), parseIfMatch(hc.Header("If-Match"))), hc.SetHeader}
 	var err error
 	if hc.Method() == http.MethodGet {
-		request.Version, err = a.drafts.ReadVersion(ctx, kind, hc.Param("id"))
+		request.Version, err = a.versions.ReadVersion(ctx, kind, hc.Param("id"))
 	}
 	return context.WithValue(ctx, draftInContext{}, request), err
 }

@@ -53,13 +53,13 @@ import (
 	"gongdi/service/support/calendar"
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/county"
-	"gongdi/service/support/drafts"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
 	"gongdi/service/support/safety"
 	"gongdi/service/support/settings"
 	"gongdi/service/support/sms"
+	"gongdi/service/support/versions"
 	"gongdi/service/surveys"
 	"gongdi/service/system"
 	"gongdi/service/system/phonecheck"
@@ -157,7 +157,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.API, err = api.New(api.Options{
-		Sessions: s.Identity, RefusalLog: s.Audit, Limits: o.Limits, Drafts: &drafts.Service{DB: o.DB},
+		Sessions: s.Identity, RefusalLog: s.Audit, Limits: o.Limits, Versions: &versions.Service{DB: o.DB},
 		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Catalog: catalog(),
 		Vault: o.Vault, Now: o.Now,
 	})

@@ -55,7 +55,7 @@ var layers = [][]string{
 	{"service/funds/dues", "service/waiting"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},
-	{"service/jobs", "service/projects", "service/support/drafts", "service/doubts"},
+	{"service/jobs", "service/projects", "service/support/versions", "service/doubts"},
 	{"service/reporting"},
 	{"service/assessment"},
 	{"service/support/backup", "service/privacy"},
@@ -158,7 +158,7 @@ func TestTheRootOfAPIKnowsNoSubject(t *testing.T) {
 	}
 	for pkg := range strings.FieldsSeq(string(out)) {
 		service, ours := strings.CutPrefix(pkg, "gongdi/")
-		if ours && strings.HasPrefix(service, "service/") && service != "service/support/drafts" &&
+		if ours && strings.HasPrefix(service, "service/") && service != "service/support/versions" &&
 			layerOf(service) > layerOf("service/support/identity") {
 			t.Errorf("api depends on %s; a body belongs in api/body, a service in api/app", service)
 		}
@@ -258,7 +258,7 @@ var owners = map[string]string{
 
 // readsAll are the packages that read the whole by trade. They join whatever
 // they like, and write nothing of others.
-var readsAll = []string{"service/reporting", "service/jobs", "service/support/backup", "service/privacy", "service/support/drafts",
+var readsAll = []string{"service/reporting", "service/jobs", "service/support/backup", "service/privacy", "service/support/versions",
 	"service/doubts"}
 
 // readByAll are tables that any package may join for reading.

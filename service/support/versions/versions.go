@@ -1,6 +1,6 @@
-// Package drafts provides optimistic locking for drafts: it rejects saving or publishing a draft that has changed since
+// Package versions provides optimistic locking for drafts: it rejects saving or publishing a draft that has changed since
 // the caller read it. A draft's version is a digest of its rows, so no writer has to remember to increment it.
-package drafts
+package versions
 
 import (
 	"cmp"

@@ -1,4 +1,4 @@
-package drafts_test
+package versions_test
 
 import (
 	"errors"
@@ -13,7 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/internal/store/dbtest"
 	"gongdi/model"
-	"gongdi/service/support/drafts"
+	"gongdi/service/support/versions"
 )
 
 func TestOneOfSimultaneousSavesWins(t *testing.T) {
@@ -31,7 +31,7 @@ func raceSaves(t *testing.T, nodes []*store.DB) {
 		if err := store.Tx(t.Context(), nodes[0], func(tx *gorm.DB) error { return tx.Create(scheme).Error }); err != nil {
 			t.Fatal(err)
 		}
-		seen, err := (&drafts.Service{DB: nodes[0]}).ReadVersion(t.Context(), drafts.Scheme, scheme.ID)
+		seen, err := (&versions.Service{DB: nodes[0]}).ReadVersion(t.Context(), versions.Scheme, scheme.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -39,13 +39,13 @@ func raceSaves(t *testing.T, nodes []*store.DB) {
 		var refused atomic.Int32
 		for i := range 6 {
 			writers.Go(func() error {
-				s := &drafts.Service{DB: nodes[i%len(nodes)]}
-				ctx := store.WithConditional(t.Context(), s.Expect(drafts.Scheme, scheme.ID, []string{seen}))
+				s := &versions.Service{DB: nodes[i%len(nodes)]}
+				ctx := store.WithConditional(t.Context(), s.Expect(versions.Scheme, scheme.ID, []string{seen}))
 				err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 					line := model.SchemeLine{SchemeID: scheme.ID, Version: 1, Code: fmt.Sprint(i), State: "planned"}
 					return tx.Create(&line).Error
 				})
-				if errors.Is(err, drafts.ErrChanged) {
+				if errors.Is(err, versions.ErrChanged) {
 					refused.Add(1)
 					return nil
 				}
