@@ -47,7 +47,6 @@ const detachedTimeout = time.Minute
 // authorize returns the middleware that checks the token, the client's network, the caller's right and the right on the
 // resource, all before the request body is read. If Route.HandlerChecks is set, Route.Check is left to the handler.
 func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
-	draft := draftKindOf(r)
 	return func(hc huma.Context, next func(huma.Context)) {
 		if r.Detached {
 			detached, cancel := context.WithTimeout(context.WithoutCancel(hc.Context()), detachedTimeout)
@@ -61,8 +60,8 @@ func (a *API) authorize(r Route) func(huma.Context, func(huma.Context)) {
 		if c := humagin.Unwrap(hc); r.MaxBody > defaultBody {
 			c.Request.Body = &pacedBody{c.Request.Body, ctx.Done(), &a.pace, senderOf(ctx)}
 		}
-		if err == nil && draft != nil {
-			ctx, err = a.beginDraftRequest(ctx, draft, hc)
+		if err == nil && r.Record != nil {
+			ctx, err = a.beginVersionedRequest(ctx, r, hc)
 		}
 		if err == nil && r.load != nil {
 			var resource any

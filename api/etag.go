@@ -2,8 +2,9 @@ package api
 
 import (
 	"context"
+	"errors"
+	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -12,48 +13,56 @@ import (
 	"gongdi/service/support/versions"
 )
 
-// draftKinds maps the first path segment below /api/v1/staff to the kind of draft that it serves.
-var draftKinds = map[string]versions.Kind{
-	"motions": versions.Vote, "assemblies": versions.Vote, "notices": versions.Notice, "surveys": versions.Survey,
-	"schemes": versions.Scheme, "lift-plans": versions.LiftPlan, "collections": versions.Collection,
+// Versioned returns the route with the kind of record that it shows or edits. Its response has the record's version as
+// ETag, and a write checks If-Match. The service method behind a write must call store.Do or store.Perform exactly
+// once, because each such call checks If-Match and reads the new version.
+func (r Route) Versioned(kind *versions.Kind) Route {
+	r.Record = kind
+	return r
 }
 
-// draftRoutes lists the routes that carry the ETag of a draft, such as an unpublished motion or notice. Each entry is a
-// method and the rest of the path after /api/v1/staff/<name>/, where <name> is a key of draftKinds. The service method
-// behind a write must call store.Do or store.Perform exactly once, because each such call checks If-Match and reads the
-// new version.
-var draftRoutes = []string{
-	"POST ", "GET {id}", "GET {id}/page", "PUT {id}", "DELETE {id}", "PUT {id}/files", "PUT {id}/silence-rule",
-	"POST {id}/publish", "POST {id}/review", "POST {id}/revise", "POST {id}/revision/confirm",
+// Versioned is like Route.Versioned.
+func (r RouteOn[T]) Versioned(kind *versions.Kind) RouteOn[T] {
+	r.Record = kind
+	return r
 }
 
-// draftKindOf returns the kind of draft that a route serves, or nil unless the route matches both draftKinds and
-// draftRoutes.
-func draftKindOf(r Route) versions.Kind {
-	name, below, _ := strings.Cut(strings.TrimPrefix(r.Path, "/api/v1/staff/"), "/")
-	if !slices.Contains(draftRoutes, r.Method+" "+below) {
-		return nil
-	}
-	return draftKinds[name]
-}
+func (r Route) hasRecordInPath() bool { return strings.Contains(r.Path, "{"+r.Record.Parameter+"}") }
 
-// draftRequest holds the version state (If-Match and ETag) of a request that reads or writes a draft.
-type draftRequest struct {
+func (r Route) createsRecord() bool { return r.Method == http.MethodPost && !r.hasRecordInPath() }
+
+// versionedRequest holds the version state (If-Match and ETag) of a request that shows or edits a record.
+type versionedRequest struct {
 	*store.Conditional
+	record    versions.Record
+	expected  []string
 	setHeader func(name, value string)
 }
 
-type draftInContext struct{}
+type versionInContext struct{}
 
-// beginDraftRequest stores the request's If-Match versions in the context. For a GET it reads the draft's current
+// beginVersionedRequest stores the request's If-Match versions in the context. For a GET it reads the record's current
 // version, before anything else is loaded.
-func (a *API) beginDraftRequest(ctx context.Context, kind versions.Kind, hc huma.Context) (context.Context, error) {
-	request := draftRequest{a.versions.Expect(kind, hc.Param("id"), parseIfMatch(hc.Header("If-Match"))), hc.SetHeader}
-	var err error
-	if hc.Method() == http.MethodGet {
-		request.Version, err = a.versions.ReadVersion(ctx, kind, hc.Param("id"))
+func (a *API) beginVersionedRequest(ctx context.Context, r Route, hc huma.Context) (_ context.Context, err error) {
+	request := versionedRequest{
+		record:    versions.Record{Kind: r.Record, Caller: Caller(ctx)},
+		expected:  parseIfMatch(hc.Header("If-Match")),
+		setHeader: hc.SetHeader,
 	}
-	return context.WithValue(ctx, draftInContext{}, request), err
+	if r.hasRecordInPath() {
+		request.record.ID = hc.Param(r.Record.Parameter)
+	} else if r.Record.Parameter != "" {
+		request.record.ID = hc.Query(r.Record.Parameter)
+	}
+	if r.createsRecord() {
+		request.Conditional = versions.ExpectNew(request.record)
+	} else {
+		request.Conditional = a.versions.Expect(request.record, request.expected)
+	}
+	if r.Method == http.MethodGet {
+		request.Version, err = a.versions.Read(ctx, request.record)
+	}
+	return context.WithValue(ctx, versionInContext{}, request), err
 }
 
 // parseIfMatch returns the versions listed in an If-Match header. It returns nil if the header is empty or "*", which
@@ -62,31 +71,54 @@ func parseIfMatch(header string) []string {
 	if header == "" || header == "*" {
 		return nil
 	}
-	versions := strings.Split(header, ",")
-	for i, tag := range versions {
-		versions[i] = strings.Trim(strings.TrimPrefix(strings.TrimSpace(tag), "W/"), `"`)
+	tags := strings.Split(header, ",")
+	for i, tag := range tags {
+		tags[i] = strings.Trim(strings.TrimPrefix(strings.TrimSpace(tag), "W/"), `"`)
 	}
-	return versions
+	return tags
 }
 
-// applyIfMatch returns the handler's context. For a write to a draft, that context makes the transaction check the
-// draft's version against If-Match.
+// applyIfMatch returns the handler's context. For a write to a record, that context makes the transaction check the
+// record's version against If-Match.
 func (c *call) applyIfMatch(ctx context.Context) context.Context {
-	if request, ok := ctx.Value(draftInContext{}).(draftRequest); ok && c.route.Method != http.MethodGet {
+	if request, ok := ctx.Value(versionInContext{}).(versionedRequest); ok && c.route.Method != http.MethodGet {
 		return store.WithConditional(ctx, request.Conditional)
 	}
 	return ctx
 }
 
+// setETag sets the ETag header, except after a deletion or a dry run.
 func (c *call) setETag(ctx context.Context) {
-	if request, ok := ctx.Value(draftInContext{}).(draftRequest); ok && c.route.Method != http.MethodDelete {
-		request.setHeader("ETag", `"`+request.Version+`"`)
+	request, ok := ctx.Value(versionInContext{}).(versionedRequest)
+	if ok && c.route.Method != http.MethodDelete && request.Version != "" {
+		request.setHeader("ETag", versions.ETag(request.Version))
 	}
 }
 
-// describeIfMatch returns the OpenAPI If-Match parameter if the route writes to a stored draft, and otherwise nil.
+// nameEditor adds the colleague's name, if it is known, to the error of a stale write. It returns other errors as they
+// are.
+func (a *API) nameEditor(ctx context.Context, failure error) error {
+	request, ok := ctx.Value(versionInContext{}).(versionedRequest)
+	if !ok || !errors.Is(failure, versions.ErrChanged) {
+		return failure
+	}
+	id, err := a.versions.FindEditor(ctx, request.record, request.expected)
+	if err != nil {
+		return err
+	}
+	if id == "" {
+		return failure
+	}
+	names, err := a.sessions.Names(ctx, []string{id})
+	if err != nil {
+		return fmt.Errorf("name the last editor: %w", err)
+	}
+	return versions.ErrChanged.WithExtra("changed_by", names[id])
+}
+
+// describeIfMatch returns the OpenAPI If-Match parameter if the route writes to a stored record, and otherwise nil.
 func describeIfMatch(r Route) []*huma.Param {
-	if draftKindOf(r) == nil || r.Method == http.MethodGet || !strings.Contains(r.Path, "{id}") {
+	if r.Record == nil || r.createsRecord() {
 		return nil
 	}
 	return []*huma.Param{{Ref: "#/components/parameters/IfMatch"}}
@@ -96,15 +128,15 @@ func describeIfMatch(r Route) []*huma.Param {
 func addETagComponents(c *huma.Components) {
 	c.Parameters["IfMatch"] = &huma.Param{
 		Name: "If-Match", In: "header", Schema: &huma.Schema{Type: huma.TypeString},
-		Description: "the ETag of the draft as it was read; 412 draft_changed if it has changed since",
+		Description: "the ETag of the record as it was read; 412 draft_changed if it has changed since",
 	}
 	c.Headers = map[string]*huma.Param{"ETag": {
-		Description: "the draft's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},
+		Description: "the record's version, for If-Match", Schema: &huma.Schema{Type: huma.TypeString},
 	}}
 }
 
 func (c *call) describeETag() {
-	if draftKindOf(c.route) == nil || c.route.Method == http.MethodDelete {
+	if c.route.Record == nil || c.route.Method == http.MethodDelete {
 		return
 	}
 	for status, response := range c.api.catalog.operations[c.id].described.Responses {

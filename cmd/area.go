@@ -66,7 +66,7 @@ func (areaRenameCommand) Help() string { return "Example:\n  gongdi area rename 
 // Run renames the area.
 func (c areaRenameCommand) Run(s *environment) error {
 	return s.withApp(func(h *app) error {
-		area, err := h.Identity.RenameArea(s, identity.Console, c.Code, c.Name)
+		area, err := h.Identity.RenameArea(s, identity.Console, c.Code, identity.AreaChange{Name: c.Name})
 		if errors.Is(err, fault.ErrNotFound) {
 			return fmt.Errorf("there is no area %q; `gongdi area list` prints the codes", c.Code)
 		}

@@ -35,6 +35,7 @@ import (
 	"gongdi/service/support/messages"
 	"gongdi/service/support/safety"
 	"gongdi/service/support/sms"
+	"gongdi/service/support/versions"
 	"gongdi/service/surveys"
 	"gongdi/service/system"
 	"gongdi/service/system/phonecheck"
@@ -86,5 +87,6 @@ type Services struct {
 	System          *system.Service
 	Texting         *texting.Service
 	Voting          *voting.Service
+	Versions        *versions.Service
 	Waiting         *waiting.Service
 }

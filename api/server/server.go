@@ -157,7 +157,7 @@ func New(ctx context.Context, o Options) (*Server, error) {
 		return nil, err
 	}
 	s.API, err = api.New(api.Options{
-		Sessions: s.Identity, RefusalLog: s.Audit, Limits: o.Limits, Versions: &versions.Service{DB: o.DB},
+		Sessions: s.Identity, RefusalLog: s.Audit, Limits: o.Limits, Versions: s.Versions,
 		TrustedProxies: o.Settings.TrustedProxies, StaffNetworks: networks, Catalog: catalog(),
 		Vault: o.Vault, Now: o.Now,
 	})
@@ -219,6 +219,7 @@ func (s *Server) addVoting(o Options, key *evidence.Key) {
 			Principals:   o.Settings.Principals},
 		Surveys: s.Surveys, Files: s.Files, Endings: s.Endings,
 	})
+	s.Versions = &versions.Service{DB: o.DB}
 	s.Waiting = &waiting.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Clock: o.Now, Voting: s.Voting,
 		Bindings: s.Bindings, Ballots: s.Voting.Ballots, Surveys: s.Surveys,
 		ConfirmsNumbers: o.Settings.MiniProgramReleased()}

@@ -28,6 +28,14 @@ func WithConditional(ctx context.Context, c *Conditional) context.Context {
 	return context.WithValue(ctx, conditionalInContext{}, c)
 }
 
+// CheckCondition runs the version check of the context, if it has one. It is for a dry run, which does not use Do.
+func CheckCondition(ctx context.Context, tx *gorm.DB) error {
+	if c, ok := ctx.Value(conditionalInContext{}).(*Conditional); ok {
+		return c.Check(tx)
+	}
+	return nil
+}
+
 func runConditional[T any](ctx context.Context, db *DB, c *Conditional, fn func(*gorm.DB) (T, error)) (T, error) {
 	key, repeatable := keyOf(ctx)
 	key.Key = fmt.Sprintf("version %x", sha256.Sum256([]byte(key.Key))) // cannot collide: a client's key contains no space

@@ -103,7 +103,7 @@ func (s *Service) SetRules(ctx context.Context, caller model.Caller, r committee
 		return fault.InvalidField("body.meeting_days", "召开业主大会的期限不能短于会前公示的天数")
 	}
 	street := model.StreetOf(caller.AreaCode)
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := county.SaveCommitteeRules(tx, street, r); err != nil {
 			return err
 		}

@@ -54,7 +54,7 @@ func (s *Service) SetDepartment(ctx context.Context, caller model.Caller, code s
 		d.Phone = clean
 	}
 	today := quantity.DateOf(s.Now())
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := routingOn(tx, caller.AreaCode, today)
 		if err != nil {
 			return err
@@ -158,7 +158,7 @@ type CategoryChange struct {
 // retain their promised time limits.
 func (s *Service) SetCategory(ctx context.Context, caller model.Caller, code string, ch CategoryChange) error {
 	today := quantity.DateOf(s.Now())
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := routingOn(tx, caller.AreaCode, today)
 		if err != nil {
 			return err
@@ -237,7 +237,7 @@ func readNumbers(db *gorm.DB, area string) (rows []model.EmergencyNumber, err er
 
 // SetNumber stores an emergency number for a kind of danger, such as the gas company's.
 func (s *Service) SetNumber(ctx context.Context, caller model.Caller, n model.EmergencyNumber) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		n.Sort = 9 // Sort after the numbers that are the same everywhere.
 		err := ownNumbers.Write(tx, caller, numberKey(n), n, func() error {
 			return errors.Join(
@@ -263,6 +263,8 @@ type KnownDepartment struct {
 	Phone   string        `json:"contact_phone,omitempty"`
 
 	HasAccount bool `json:"has_account" doc:"true if the department has an active account that covers the caller's whole area"`
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // Contacts lists today's departments. Each liaison's (联络员) name and phone number are included only if the caller may

@@ -198,7 +198,7 @@ func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, proper
 		return fault.InvalidField("body.as_of", "日期不能在将来")
 	}
 	b.PropertyID, b.UpdatedBy, b.UpdatedAt = propertyID, caller.ID, s.Now()
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := registry.CheckNotRetired(s.DB, tx, propertyID); err != nil {
 			return err
 		}
@@ -226,6 +226,8 @@ type HomeBalance struct {
 	Label      string        `json:"label"`
 	Balance    *quantity.Fen `json:"balance_fen" nullable:"true" doc:"the home's maintenance fund balance; null if no balance is recorded"`
 	AsOf       quantity.Date `json:"as_of,omitempty" format:"date"`
+
+	ETag string `json:"etag" gorm:"-" doc:"the balance's version, for If-Match"`
 }
 
 // BalancesFor returns one page of the homes of a lift's stairwell or of an estate, with their maintenance fund

@@ -188,7 +188,7 @@ func (s *State) Home(propertyID string) *HomeState {
 // building or estate. It returns ErrVoted if the motion already linked to this version currently counts as passed or
 // is suspended.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
 		if err != nil {
 			return err

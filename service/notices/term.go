@@ -28,15 +28,18 @@ type Term struct {
 	Days     int    `json:"least_days"`
 	Citation string `json:"citation"`
 	Lawful   int    `json:"lawful_days" doc:"the smallest value to which least_days can be set"`
+	ETag     string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // DefaultTerms are the default minimum publicity periods (公示期) by subject. A street can override them.
 var DefaultTerms = []Term{
-	{"vote", "业主表决事项", 15, "《物业管理条例》第十四条：应当于会议召开15日以前通知全体业主", 15},
-	{"lift_scheme", "加装电梯方案", 10, "各地通行不少于10日（上海、杭州、广州），由街道设定", 1},
-	{"renovation_scheme", "改造方案", 7, "推荐值，由街道设定", 1},
-	{"result", "表决、征询结果", 7, "推荐值，由街道设定", 1},
-	{"other", "其他", 1, "由街道设定", 1},
+	{Subject: "vote", Words: "业主表决事项", Days: 15, Lawful: 15,
+		Citation: "《物业管理条例》第十四条：应当于会议召开15日以前通知全体业主"},
+	{Subject: "lift_scheme", Words: "加装电梯方案", Days: 10, Lawful: 1,
+		Citation: "各地通行不少于10日（上海、杭州、广州），由街道设定"},
+	{Subject: "renovation_scheme", Words: "改造方案", Days: 7, Lawful: 1, Citation: "推荐值，由街道设定"},
+	{Subject: "result", Words: "表决、征询结果", Days: 7, Lawful: 1, Citation: "推荐值，由街道设定"},
+	{Subject: "other", Words: "其他", Days: 1, Lawful: 1, Citation: "由街道设定"},
 }
 
 const ownTerms county.Setting[int] = "publicity_term"
@@ -98,7 +101,7 @@ func (s *Service) SetTerm(ctx context.Context, caller model.Caller, subject stri
 	if days < DefaultTerms[i].Lawful {
 		return ErrPeriodShort.At("body.least_days", fmt.Sprintf("法规要求至少 %d 日", DefaultTerms[i].Lawful))
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		err := ownTerms.Write(tx, caller, subject, days, func() error {
 			return errors.Join(tx.Exec("DELETE FROM publicity_terms WHERE subject = ?", subject).Error,
 				tx.Exec("INSERT INTO publicity_terms (subject, least_days) VALUES (?, ?)", subject, days).Error)

@@ -85,7 +85,7 @@ type NumberMarks struct {
 
 // MarkNumber sets or clears the "wrong number" and "no SMS" flags of one of a home's phone numbers.
 func (s *Service) MarkNumber(ctx context.Context, caller model.Caller, propertyID string, m NumberMarks) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := s.LockRevision(tx, propertyID, &m.Version)
 		if err != nil {
 			return err

@@ -59,7 +59,7 @@ type OwnerAddress struct {
 
 // SetContacts stores a home's occupancy, its spare phone numbers and its owners' postal addresses.
 func (s *Service) SetContacts(ctx context.Context, caller model.Caller, id string, c ContactChange) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		r, err := s.LockRevision(tx, id, c.Version)
 		if err != nil {
 			return err

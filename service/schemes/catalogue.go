@@ -107,7 +107,7 @@ func (s *Service) SetContent(ctx context.Context, caller model.Caller, c model.S
 
 func (s *Service) changeCatalogue(ctx context.Context, caller model.Caller, kind, code string,
 	write func(tx *gorm.DB) error) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		if err := write(tx); err != nil {
 			return fmt.Errorf("set %s %s: %w", kind, code, err)
 		}

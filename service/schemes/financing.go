@@ -196,7 +196,7 @@ func ReadEstateFinancing(tx *gorm.DB, key *evidence.Key, estateID string) (Finan
 // owners passed. The mark means that staff will not yet collect the residents' part of the cost. If the owners later
 // pass another version, that version starts without the mark.
 func (s *Service) SkipCollection(ctx context.Context, caller model.Caller, id string, passedOver bool) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		row, err := s.lockScheme(tx, id)
 		if err != nil {
 			return err

@@ -28,43 +28,45 @@ var ErrVoted = fault.New(fault.Conflict, "scheme_voted", "这一版方案已经�
 // LinkMotion sets the motion that votes on a scheme's current version. The motion must be an owners' vote whose subject
 // is "scheme". Voting must not have opened, so that nobody has voted on different content.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, id, motionID string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		row, err := s.lockScheme(tx, id)
-		if err != nil {
-			return err
-		}
-		if err := s.checkVotable(tx, row); err != nil {
-			return err
-		}
-		fits, err := s.mayDecide(tx, motionID, row)
-		if err != nil {
-			return err
-		}
-		if !fits {
-			return fault.InvalidField("body.motion_id", "应为本范围业主对改造方案的表决，并且尚未开始")
-		}
-		outdated, err := describeLinked(tx, row, motionID)
-		if err != nil {
-			return err
-		}
-		if err := unlinkMotion(tx, id, motionID); err != nil {
-			return err
-		}
-		if err := linkVersion(tx, id, row.Version, motionID); err != nil {
-			return err
-		}
-		v, err := readVersion(tx, row, row.Version)
-		if err != nil {
-			return err
-		}
-		if err := voting.BindVersion(s.DB, tx, s.Voting.Vault, motionID, v.As.Digest); err != nil {
-			return err
-		}
-		if err := s.Voting.AppendFinancing(tx, motionID, v.DescribeFinancing(), outdated); err != nil {
-			return err
-		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.WriteSchemes, row, "tie_motion", "")
-	})
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error { return s.linkMotion(ctx, tx, caller, id, motionID) })
+}
+
+func (s *Service) linkMotion(ctx context.Context, tx *gorm.DB, caller model.Caller, id, motionID string) error {
+	row, err := s.lockScheme(tx, id)
+	if err != nil {
+		return err
+	}
+	if err := s.checkVotable(tx, row); err != nil {
+		return err
+	}
+	fits, err := s.mayDecide(tx, motionID, row)
+	if err != nil {
+		return err
+	}
+	if !fits {
+		return fault.InvalidField("body.motion_id", "应为本范围业主对改造方案的表决，并且尚未开始")
+	}
+	outdated, err := describeLinked(tx, row, motionID)
+	if err != nil {
+		return err
+	}
+	if err := unlinkMotion(tx, id, motionID); err != nil {
+		return err
+	}
+	if err := linkVersion(tx, id, row.Version, motionID); err != nil {
+		return err
+	}
+	v, err := readVersion(tx, row, row.Version)
+	if err != nil {
+		return err
+	}
+	if err := voting.BindVersion(s.DB, tx, s.Voting.Vault, motionID, v.As.Digest); err != nil {
+		return err
+	}
+	if err := s.Voting.AppendFinancing(tx, motionID, v.DescribeFinancing(), outdated); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.WriteSchemes, row, "tie_motion", "")
 }
 
 func linkVersion(tx *gorm.DB, schemeID string, version int, motionID string) error {
@@ -172,7 +174,7 @@ func (s *Service) DraftMotion(ctx context.Context, caller model.Caller, row *mod
 		return nil, err
 	}
 	m.VersionDigest = w.digest
-	return m, s.LinkMotion(ctx, caller, row.ID, m.ID)
+	return m, store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.linkMotion(ctx, tx, caller, row.ID, m.ID) })
 }
 
 // PublicityDraft returns the draft notice for a scheme version's publicity period (公示) of the given number of days; 0

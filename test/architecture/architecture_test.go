@@ -209,6 +209,7 @@ var owners = map[string]string{
 	"service/support/corrections": "record_corrections",
 	"service/support/backup":      "backups",
 	"service/support/settings":    "settings",
+	"service/support/versions":    "last_edits",
 	"service/system/phonecheck":   "phone_check_codes phone_checks script_errors",
 	"service/support/sms":         "sms_days sms_messages sms_runs",
 	"service/system":              "alarms",

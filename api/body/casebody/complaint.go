@@ -49,6 +49,8 @@ type CategoryBody struct {
 	ComplexDays   int              `json:"complex_working_days"`
 	ExtensionDays int              `json:"extension_working_days" doc:"the maximum number of working days that an extension may add"`
 	Closes        int              `json:"closes_minutes" doc:"the daily cut-off time, in minutes after midnight; later reports count from the next working day; 0 means no cut-off"`
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // Category converts a case category and its departments to the response body.

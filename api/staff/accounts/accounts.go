@@ -10,6 +10,7 @@ import (
 	"gongdi/service/support/county"
 	"gongdi/service/support/endings"
 	"gongdi/service/support/identity"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerAccounts(a *api.API) {
@@ -17,9 +18,11 @@ func (h *handlers) registerAccounts(a *api.API) {
 	api.Handle(a, staff.CreateRoute("/accounts", tag,
 		"create an account, whose password must be changed at the first login", model.ManageAccounts), h.createAccount)
 	api.Handle(a, staff.GetRoute("/accounts", tag, "accounts of one's area", model.ManageAccounts), h.listAccounts)
-	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)), h.showAccount)
+	api.HandleOn(a, h.onAccount(staff.GetRoute("/accounts/{id}", tag, "an account", model.ManageAccounts)).
+		Versioned(versions.Account), h.showAccount)
 	api.Handle(a, h.onAccount(staff.NewRoute(http.MethodPatch, "/accounts/{id}", tag,
-		"change an account's name, role or area; it is logged out", model.ManageAccounts)), h.editAccount)
+		"change an account's name, role or area; it is logged out", model.ManageAccounts)).Versioned(versions.Account),
+		h.editAccount)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/disable", tag, "disable an account", model.ManageAccounts)),
 		h.disableAccount)
 	api.Handle(a, h.onAccount(staff.PostRoute("/accounts/{id}/restore", tag, "enable a disabled account again",
@@ -33,8 +36,8 @@ func (h *handlers) registerAccounts(a *api.API) {
 	api.Handle(a, staff.GetRoute("/areas", tag, "list the streets and communities of the caller's area",
 		model.ReadAreas), h.listAreas)
 	api.Handle(a, h.onArea(staff.PutRoute("/areas/{code}/telephone", tag,
-		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)),
-		h.setContact)
+		"set the telephone, address and office hours that residents of a street or community see", model.EditRegistry)).
+		Versioned(versions.Area), h.setContact)
 }
 
 func (h *handlers) onArea(r api.Route) api.RouteOn[*model.Area] {
@@ -56,7 +59,15 @@ func (h *handlers) createAccount(ctx context.Context,
 
 func (h *handlers) listAccounts(ctx context.Context, in *struct{ api.Page }) (*api.Body[api.List[identity.Account]],
 	error) {
-	return api.AnswerPage(h.Identity.Accounts(ctx, api.Caller(ctx), in.Offset(), in.PageSize))
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Account)
+	if err != nil {
+		return nil, err
+	}
+	rows, total, err := h.Identity.Accounts(ctx, api.Caller(ctx), in.Offset(), in.PageSize)
+	for i := range rows {
+		rows[i].ETag = tags.ETag(rows[i].ID)
+	}
+	return api.AnswerPage(rows, total, err)
 }
 
 func (h *handlers) showAccount(ctx context.Context, account identity.Account,
@@ -121,8 +132,20 @@ func (h *handlers) answerWithAccount(ctx context.Context, id string, err error) 
 }
 
 func (h *handlers) listAreas(ctx context.Context, _ *struct{}) (*api.Body[[]identity.Division], error) {
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Area)
+	if err != nil {
+		return nil, err
+	}
 	tree, err := h.Identity.Areas(ctx, api.Caller(ctx))
+	setETags(tree, tags)
 	return api.Answer(tree), err
+}
+
+func setETags(tree []identity.Division, tags versions.List) {
+	for i := range tree {
+		tree[i].ETag = tags.ETag(tree[i].Code)
+		setETags(tree[i].Parts, tags)
+	}
 }
 
 func (h *handlers) setContact(ctx context.Context, in *struct {

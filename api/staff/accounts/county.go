@@ -1,7 +1,6 @@
 package accounts
 
 import (
-	"cmp"
 	"context"
 	"net/http"
 
@@ -10,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/support/county"
 	"gongdi/service/support/identity"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerCounty(a *api.API) {
@@ -17,10 +17,11 @@ func (h *handlers) registerCounty(a *api.API) {
 	api.Handle(a, staff.CreateRoute("/areas", tag, "add a street or a community",
 		model.ManageAreas), h.addArea)
 	api.Handle(a, h.onArea(staff.NewRoute(http.MethodPatch, "/areas/{code}", tag,
-		"rename an area, or set its telephone and address", model.ManageAreas)), h.renameArea)
-	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount), h.showCounty)
-	api.Handle(a, staff.PutRoute("/county", tag, "set the county's profile", model.ManageCounty),
-		h.setProfile)
+		"rename an area, or set its telephone and address", model.ManageAreas)).Versioned(versions.Area), h.renameArea)
+	api.Handle(a, staff.GetRoute("/county", tag, "the county and its profile", model.ReadOwnAccount).
+		Versioned(versions.County), h.showCounty)
+	api.Handle(a, staff.PutRoute("/county", tag, "set the county's profile", model.ManageCounty).
+		Versioned(versions.County), h.setProfile)
 	api.Handle(a, staff.PostRoute("/county/administrator", tag,
 		"become the county's administrator, if the county has none and has only one street",
 		model.ManageAccounts), h.adoptCounty)
@@ -32,34 +33,25 @@ func (h *handlers) addArea(ctx context.Context, in *struct {
 		Name string `json:"name" maxLength:"100"`
 	}
 }) (*api.Body[identity.Division], error) {
-	return answerWithArea(h.Identity.AddArea(ctx, api.Caller(ctx), in.Body.Code, in.Body.Name))
+	area, err := h.Identity.AddArea(ctx, api.Caller(ctx), in.Body.Code, in.Body.Name)
+	if err != nil {
+		return nil, err
+	}
+	version, err := h.Versions.Read(ctx, versions.Record{Kind: versions.Area, ID: area.Code})
+	body := identity.NewDivision(area)
+	body.ETag = versions.ETag(version)
+	return api.Answer(body), err
 }
 
 func (h *handlers) renameArea(ctx context.Context, in *struct {
 	Code string `path:"code"`
-	Body struct {
-		Name      string `json:"name" maxLength:"100"`
-		Telephone string `json:"telephone,omitempty" maxLength:"40" doc:"the telephone number that residents call; unchanged if omitted"`
-		Address   string `json:"address,omitempty" maxLength:"100" doc:"the address of the office; unchanged if omitted"`
-	}
+	Body identity.AreaChange
 }) (*api.Body[identity.Division], error) {
-	caller := api.Caller(ctx)
-	if in.Body.Telephone != "" || in.Body.Address != "" {
-		area, err := h.Identity.FindArea(ctx, caller, in.Code)
-		if err != nil {
-			return nil, err
-		}
-		contact := county.Contact{Telephone: cmp.Or(in.Body.Telephone, area.Telephone),
-			Address: new(cmp.Or(in.Body.Address, area.Address))}
-		if err := h.Identity.SetContact(ctx, caller, in.Code, contact); err != nil {
-			return nil, err
-		}
+	area, err := h.Identity.RenameArea(ctx, api.Caller(ctx), in.Code, in.Body)
+	if err != nil {
+		return nil, err
 	}
-	return answerWithArea(h.Identity.RenameArea(ctx, caller, in.Code, in.Body.Name))
-}
-
-func answerWithArea(area model.Area, err error) (*api.Body[identity.Division], error) {
-	return api.Answer(identity.NewDivision(area)), err
+	return api.Answer(identity.NewDivision(*area)), nil
 }
 
 // CountyProfile holds the settings that the county makes for all its streets.

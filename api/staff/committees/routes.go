@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/committee"
 	"gongdi/service/committees"
+	"gongdi/service/support/versions"
 )
 
 type handlers struct{ app.Services }
@@ -22,16 +23,19 @@ const tag = "业主委员会"
 func Register(a *api.API, s app.Services) {
 	h := &handlers{Services: s}
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/committee",
-		"an estate's committees and groups with their members, the founding's progress, and open tasks"), h.showPage)
+		"an estate's committees and groups with their members, the founding's progress, and open tasks").
+		Versioned(versions.Committees), h.showPage)
 	form := h.onEstate(http.MethodPost, "/committee", "form the committee that was elected, with its officers and term")
 	form.Status = http.StatusCreated
 	api.HandleOn(a, form, h.formCommittee)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/committee/newcomers",
 		"add the members chosen by a by-election or by lot to the committee"), h.seatNewcomers)
 	api.HandleOn(a, h.onEstate(http.MethodPut, "/elections/{motion_id}/purpose",
-		"correct what a sealed election was for: a new committee, a by-election or another body"), h.correctPurpose)
+		"correct what a sealed election was for: a new committee, a by-election or another body").
+		Versioned(versions.Committees), h.correctPurpose)
 	api.HandleOn(a, h.onEstate(http.MethodPut, "/founding/steps/{step}",
-		"record the application, the preparatory group or the posting; the first step starts the founding"), h.recordStep)
+		"record the application, the preparatory group or the posting; the first step starts the founding").
+		Versioned(versions.Committees), h.recordStep)
 	api.HandleOn(a, h.onEstate(http.MethodPost, "/founding/abandon", "close a founding without a committee"),
 		h.abandonFounding)
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/preparers.pdf", "the preparatory group's names to post, A4"),
@@ -39,15 +43,18 @@ func Register(a *api.API, s app.Services) {
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/founding/files/{file_id}",
 		"a file of a committee's founding"), h.showFile)
 	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}",
-		"record a residents' body's filing, term, further papers, and the members named in them"), h.amendBody)
+		"record a residents' body's filing, term, further papers, and the members named in them").
+		Versioned(versions.Committees), h.amendBody)
 	api.HandleOn(a, h.onEstate(http.MethodPatch, "/bodies/{body_id}/members/{member_id}",
-		"record that a member leaves, fills a vacancy, changes office or names another home"), h.changeMember)
+		"record that a member leaves, fills a vacancy, changes office or names another home").
+		Versioned(versions.Committees), h.changeMember)
 	api.HandleOn(a, h.onEstate(http.MethodGet, "/bodies/{body_id}/filing.pdf",
 		"the papers for filing an elected committee, A4"), h.printFiling)
 	api.Handle(a, staff.GetRoute("/committee-rules", tag, "the street's rules on committees: deadlines, terms and sizes",
-		model.RecordManagement), h.showRules)
+		model.RecordManagement).Versioned(versions.CommitteeRules), h.showRules)
 	api.Handle(a, staff.PutRoute("/committee-rules", tag,
-		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules), h.setRules)
+		"set the street's rules on committees: deadlines, terms and sizes", model.SetCommitteeRules).
+		Versioned(versions.CommitteeRules), h.setRules)
 }
 
 // onEstate returns a route below /estates/{id} that loads the estate, which must be in the caller's area. It also

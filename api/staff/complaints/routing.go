@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerRouting(a *api.API) {
@@ -19,17 +20,21 @@ func (h *handlers) registerRouting(a *api.API) {
 		"list the departments that handle cases; administrators do not get their contacts",
 		model.ReadDepartments), h.listDepartments)
 	api.Handle(a, staff.PutRoute("/departments/{code}", tag,
-		"add a department, or change one from today on", model.SetRouting), h.setDepartment)
+		"add a department, or change one from today on", model.SetRouting).Versioned(versions.Department),
+		h.setDepartment)
 	api.Handle(a, staff.DeleteRoute("/departments/{code}", tag, "retire a department that has no open case",
 		model.SetRouting), h.retireDepartment)
 	api.Handle(a, staff.GetRoute("/complaint-categories", tag,
 		"list the categories of cases, with the responsible department and its duty", model.ReadRouting), h.listCategories)
 	api.Handle(a, staff.PutRoute("/complaint-categories/{code}", tag,
-		"set a category's department and deadlines, from today on", model.SetRouting), h.setCategory)
+		"set a category's department and deadlines, from today on", model.SetRouting).Versioned(versions.Category),
+		h.setCategory)
 	api.Handle(a, staff.GetRoute("/emergency-numbers", tag,
-		"the emergency numbers shown to a resident who reports a danger", model.SetRouting), h.listNumbers)
+		"the emergency numbers shown to a resident who reports a danger", model.SetRouting).
+		Versioned(versions.EmergencyNumbers), h.listNumbers)
 	api.Handle(a, staff.PutRoute("/emergency-numbers", tag,
-		"set the emergency numbers, such as the gas company's", model.SetRouting), h.setNumber)
+		"set the emergency numbers, such as the gas company's", model.SetRouting).Versioned(versions.EmergencyNumbers),
+		h.setNumber)
 	api.Handle(a, staff.GetRoute("/complaint-statistics", tag,
 		"case statistics, with the same filters as the list of cases", model.ReadCaseFigures), h.caseFigures)
 	api.Handle(a, staff.GetRoute("/complaint-statistics.xlsx", tag, "case statistics as a workbook",
@@ -68,13 +73,29 @@ func (h *handlers) onMediation(r api.Route) api.RouteOn[mediationWithCase] {
 
 func (h *handlers) listCategories(ctx context.Context,
 	_ *struct{}) (*api.Body[api.List[casebody.CategoryBody]], error) {
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Category)
+	if err != nil {
+		return nil, err
+	}
 	rows, err := h.Complaints.Categories(ctx, api.Caller(ctx), "")
-	return api.ConvertAll(rows, err, casebody.Category)
+	return api.ConvertAll(rows, err, func(r complaints.RoutedCategory) casebody.CategoryBody {
+		body := casebody.Category(r)
+		body.ETag = tags.ETag(body.Code)
+		return body
+	})
 }
 
 func (h *handlers) listDepartments(ctx context.Context,
 	_ *struct{}) (*api.Body[api.List[complaints.KnownDepartment]], error) {
-	return api.AnswerAll(h.Complaints.Contacts(ctx, api.Caller(ctx)))
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Department)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.Complaints.Contacts(ctx, api.Caller(ctx))
+	for i := range rows {
+		rows[i].ETag = tags.ETag(rows[i].Code)
+	}
+	return api.AnswerAll(rows, err)
 }
 
 func (h *handlers) setDepartment(ctx context.Context, in *struct {

@@ -11,15 +11,16 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/funds/collection"
 	"gongdi/service/funds/dues"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerCollectionHomes(a *api.API) {
-	api.HandleOn(a, h.onCollection(staff.GetRoute, "/homes", "what each home is asked for and has paid"),
-		h.listAskedHomes)
+	api.HandleOn(a, h.onCollection(staff.GetRoute, "/homes", "what each home is asked for and has paid").
+		Versioned(versions.Collection), h.listAskedHomes)
 	api.HandleOn(a, h.onCollection(staff.GetRoute, "/slips.pdf",
 		"a payment slip for each home that has yet to pay, A4; logged"), h.writeSlips)
-	api.HandleOn(a, h.onCollection(staff.PutRoute, "/homes/{property_id}", "exempt a home, correct its amount, or add it"),
-		h.correctAmount)
+	api.HandleOn(a, h.onCollection(staff.PutRoute, "/homes/{property_id}",
+		"exempt a home, correct its amount, or add it").Versioned(versions.Collection), h.correctAmount)
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/area-reviews",
 		"recompute or keep the amounts of homes whose area was corrected"), h.reviewAreas)
 	api.HandleOn(a, h.onCollection(staff.CreateRoute, "/homes/{property_id}/receipts",

@@ -12,22 +12,24 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds/collection"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerCollections(a *api.API) {
 	api.Handle(a, staff.CreateRoute("/collections", fundsTag, "draft a collection",
-		model.EnterFunds), h.createCollection)
+		model.EnterFunds).Versioned(versions.Collection), h.createCollection)
 	api.Handle(a, staff.GetRoute("/collections", fundsTag, "list collections, each with the fraction that is paid",
 		model.ReadOverview), h.listCollections)
-	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview"),
-		h.showCollection)
-	api.HandleOn(a, h.onCollection(staff.PutRoute, "", "replace a draft"), h.editCollection)
-	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft")
+	api.HandleOn(a, h.onCollection(staff.GetRoute, "", "a collection; the figures of a draft are a preview").
+		Versioned(versions.Collection), h.showCollection)
+	api.HandleOn(a, h.onCollection(staff.PutRoute, "", "replace a draft").Versioned(versions.Collection),
+		h.editCollection)
+	discard := h.onCollection(staff.DeleteRoute, "", "delete a draft").Versioned(versions.Collection)
 	api.HandleOn(a, discard, func(ctx context.Context, c *model.Collection, _ *api.IDPath) (*struct{}, error) {
 		return &struct{}{}, h.Collections.DiscardCollection(ctx, api.Caller(ctx), c)
 	})
 	api.HandleOn(a, h.onCollection(staff.PostRoute, "/publish",
-		"publish a collection: freeze the amounts and notify the owners"),
+		"publish a collection: freeze the amounts and notify the owners").Versioned(versions.Collection),
 		func(ctx context.Context, c *model.Collection, _ *api.IDPath) (*collectionAnswer, error) {
 			return answerWithStage(c, model.CollectionOpen, h.Collections.PublishCollection(ctx, api.Caller(ctx), c))
 		})

@@ -10,6 +10,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
+	"gongdi/service/support/versions"
 )
 
 const fundsTag = "资金"
@@ -19,13 +20,15 @@ func (h *handlers) registerFunds(a *api.API) {
 		"enter a pledge that was made to the office", model.EnterFunds), h.enterPledge)
 	api.Handle(a, staff.GetRoute("/pledges", fundsTag, "list the pledges to a lift or an estate, with the money received",
 		model.ReadFunds), h.listPledges)
-	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)), h.showPledge)
+	api.HandleOn(a, h.onPledge(staff.GetRoute("/pledges/{id}", fundsTag, "a pledge", model.ReadFunds)).
+		Versioned(versions.PledgeGround), h.showPledge)
 	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/confirm", fundsTag,
 		"confirm a pledge after checking with its contributor", model.EnterFunds)), h.confirmPledge)
 	api.HandleOn(a, h.onPledge(staff.PostRoute("/pledges/{id}/withdraw", fundsTag,
 		"withdraw a pledge on its contributor's behalf", model.EnterFunds)), h.withdrawPledge)
 	api.HandleOn(a, h.onPledge(staff.PutRoute("/pledges/{id}/ground", fundsTag,
-		"record the policy's ground for a contribution of the treasury", model.EnterFunds)), h.groundPledge)
+		"record the policy's ground for a contribution of the treasury", model.EnterFunds)).
+		Versioned(versions.PledgeGround), h.groundPledge)
 	api.HandleOn(a, h.onPledge(staff.CreateRoute("/pledges/{id}/receipts", fundsTag,
 		"enter money received; another person books it", model.EnterFunds)), h.enterReceipt)
 	api.HandleOn(a, h.onPledge(staff.CreateRoute("/pledges/{id}/refunds", fundsTag,
@@ -36,9 +39,9 @@ func (h *handlers) registerFunds(a *api.API) {
 	const fund = "/properties/{id}/maintenance-fund"
 	home := api.ByID(h.Funds.HomeArea)
 	show := staff.GetRoute(fund, fundsTag, "a home's maintenance fund balance", model.ReadFunds)
-	api.Handle(a, api.On(show, home), h.showBalance)
+	api.Handle(a, api.On(show, home).Versioned(versions.MaintenanceFund), h.showBalance)
 	api.HandleOn(a, api.On(staff.PutRoute(fund, fundsTag, "record a home's maintenance fund balance", model.EnterFunds),
-		home), h.recordBalance)
+		home).Versioned(versions.MaintenanceFund), h.recordBalance)
 	api.Handle(a, staff.GetRoute("/maintenance-funds", fundsTag,
 		"list the maintenance fund balances of the homes of a lift or an estate", model.ReadFunds), h.listBalances)
 	h.registerRaises(a)
@@ -178,7 +181,15 @@ func (h *handlers) listBalances(ctx context.Context, in *struct {
 	if err != nil {
 		return nil, err
 	}
-	return api.AnswerPage(h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize))
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.MaintenanceFund)
+	if err != nil {
+		return nil, err
+	}
+	rows, total, err := h.Funds.BalancesFor(ctx, p, in.Offset(), in.PageSize)
+	for i := range rows {
+		rows[i].ETag = tags.ETag(rows[i].PropertyID)
+	}
+	return api.AnswerPage(rows, total, err)
 }
 
 func (h *handlers) showBalance(ctx context.Context, in *api.IDPath) (*api.Body[balanceBody], error) {

@@ -10,16 +10,16 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerPayAccounts(a *api.API) {
 	api.Handle(a, staff.GetRoute("/ledger/account", fundsTag,
 		"the bank account that households pay into, and the due date",
-		model.ReadFunds),
-		h.showPayAccount)
+		model.ReadFunds).Versioned(versions.PayAccount), h.showPayAccount)
 	api.Handle(a, staff.PutRoute("/ledger/account", fundsTag,
-		"set the bank account that households pay into, and the due date; another person confirms it", model.EnterFunds),
-		h.namePayAccount)
+		"set the bank account that households pay into, and the due date; another person confirms it", model.EnterFunds).
+		Versioned(versions.PayAccount), h.namePayAccount)
 	api.Handle(a, staff.GetRoute("/ledger/accounts", fundsTag, "list the bank accounts that await another person's check",
 		model.ReadFunds),
 		h.listWaitingAccounts)

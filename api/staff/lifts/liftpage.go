@@ -14,12 +14,14 @@ import (
 	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
+	"gongdi/service/support/versions"
 )
 
 // registerLiftPage declares the route that returns all data of a lift plan's page in one response.
 func (h *handlers) registerLiftPage(a *api.API) {
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/page", "加装电梯",
-		"a lift plan with its steps, signatures and neighbours' hearings", model.ReadLifts)), h.liftPage)
+		"a lift plan with its steps, signatures and neighbours' hearings", model.ReadLifts)).Versioned(versions.LiftPlan),
+		h.liftPage)
 }
 
 type liftPageBody struct {

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerLifts(a *api.API) {
@@ -18,16 +19,17 @@ func (h *handlers) registerLifts(a *api.API) {
 	api.Handle(a, staff.PostRoute("/lift-plans/preview", tag, "compute the shares of a lift plan; nothing is stored",
 		model.PlanLifts), h.previewLift)
 	create := staff.CreateRoute("/lift-plans", tag, "propose a lift plan to a stairwell", model.PlanLifts)
-	api.Handle(a, create, h.createLift)
+	api.Handle(a, create.Versioned(versions.LiftPlan), h.createLift)
 	api.Handle(a, staff.GetRoute("/lift-plans", tag, "list the lift plans of one's area", model.ReadLifts), h.listLifts)
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}", tag, "a lift plan with every home's share",
-		model.ReadLifts)),
-		h.showLift)
+		model.ReadLifts)).Versioned(versions.LiftPlan), h.showLift)
 	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}", tag,
 		"edit a lift plan's text, or replace it by a new version, which needs new signatures unless homes only join; "+
-			"one that is signed, voted on or paid for waits for another person", model.PlanLifts)), h.reviseLift)
+			"one that is signed, voted on or paid for waits for another person", model.PlanLifts)).
+		Versioned(versions.LiftPlan), h.reviseLift)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/revision/confirm", tag,
-		"confirm another person's revision, which becomes the next version", model.PlanLifts)), h.confirmLiftRevision)
+		"confirm another person's revision, which becomes the next version", model.PlanLifts)).
+		Versioned(versions.LiftPlan), h.confirmLiftRevision)
 	api.Handle(a, h.onLift(staff.DeleteRoute("/lift-plans/{id}/revision", tag,
 		"discard the proposed revision", model.PlanLifts)), h.dropLiftRevision)
 	api.Handle(a, h.onLift(staff.PostRoute("/lift-plans/{id}/withdraw", tag,
@@ -39,7 +41,7 @@ func (h *handlers) registerLifts(a *api.API) {
 			return nil, h.Lifts.DropWithdrawal(ctx, api.Caller(ctx), in.ID)
 		})
 	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}/motion", tag,
-		"link an owners' vote to this version", model.PlanLifts)), h.linkMotion)
+		"link an owners' vote to this version", model.PlanLifts)).Versioned(versions.LiftPlan), h.linkMotion)
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/drawings/{file_id}", tag,
 		"a drawing of any version, or of the proposed one", model.ReadLifts)), h.showDrawing)
 	h.registerJoining(a)

@@ -9,13 +9,14 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/lifts"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) liftSteps(a *api.API) {
 	const tag = "加装电梯"
 	walk := api.On(staff.PutRoute("/lift-plans/{id}/steps/{step}", tag,
 		"record a step's progress; it can be completed only when its requirements are met", model.PlanLifts), h.liftStep)
-	api.Handle(a, walk, h.walkStep)
+	api.Handle(a, walk.Versioned(versions.LiftPlan), h.walkStep)
 	api.Handle(a, api.On(staff.GetRoute("/lift-plans/{id}/steps/{step}/files/{file_id}", tag, "a file attached to a step",
 		model.ReadLifts), h.liftStep), h.stepFile)
 }

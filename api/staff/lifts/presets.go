@@ -7,6 +7,7 @@ import (
 	"gongdi/api/body/liftbody"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/support/versions"
 )
 
 // registerPresets declares the routes for presets, the tables of floor coefficients that a lift plan can start from.
@@ -18,8 +19,7 @@ func (h *handlers) registerPresets(a *api.API) {
 	api.Handle(a, add, h.addPreset)
 	api.Handle(a, h.onPreset(staff.PutRoute("/lift-presets/{id}", tag,
 		"change a preset table of floor coefficients",
-		model.EditPresets)),
-		h.changePreset)
+		model.EditPresets)).Versioned(versions.Preset), h.changePreset)
 	api.Handle(a, h.onPreset(staff.DeleteRoute("/lift-presets/{id}", tag,
 		"delete a preset table of floor coefficients", model.EditPresets)), h.dropPreset)
 }
@@ -40,6 +40,8 @@ type presetBody struct {
 	Sharing liftbody.LiftSharingBody `json:"sharing"`
 	Source  string                   `json:"source" doc:"the source of the preset's cost-sharing table"`
 	Shipped bool                     `json:"shipped" doc:"true if the preset is built in and the street has not edited it"`
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 func newPresetBody(p model.LiftPreset) presetBody {
@@ -48,8 +50,16 @@ func newPresetBody(p model.LiftPreset) presetBody {
 }
 
 func (h *handlers) listPresets(ctx context.Context, _ *struct{}) (*api.Body[api.List[presetBody]], error) {
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Preset)
+	if err != nil {
+		return nil, err
+	}
 	rows, err := h.Lifts.Presets(ctx, api.Caller(ctx))
-	return api.ConvertAll(rows, err, newPresetBody)
+	return api.ConvertAll(rows, err, func(p model.LiftPreset) presetBody {
+		body := newPresetBody(p)
+		body.ETag = tags.ETag(p.ID)
+		return body
+	})
 }
 
 func (h *handlers) addPreset(ctx context.Context, in *struct{ Body presetRequest }) (*api.Body[presetBody], error) {

@@ -13,20 +13,21 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/notices"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerNotices(a *api.API) {
-	api.Handle(a, staff.CreateRoute("/notices", staff.NoticesTag, "draft a notice", model.WriteNotices), h.writeNotice)
+	api.Handle(a, staff.CreateRoute("/notices", staff.NoticesTag, "draft a notice", model.WriteNotices).
+		Versioned(versions.Notice), h.writeNotice)
 	api.Handle(a, staff.GetRoute("/notices", staff.NoticesTag, "the notices of one's area, and of the street",
 		model.ReadNotices),
 		h.listNotices)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}", staff.NoticesTag, "a notice with its progress",
-		model.ReadNotices)), h.showNotice)
+		model.ReadNotices)).Versioned(versions.Notice), h.showNotice)
 	api.Handle(a, h.onNotice(staff.PutRoute("/notices/{id}", staff.NoticesTag, "rewrite a draft",
-		model.WriteNotices)),
-		h.rewriteNotice)
-	api.Handle(a, h.onNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)),
-		h.discardNotice)
+		model.WriteNotices)).Versioned(versions.Notice), h.rewriteNotice)
+	api.Handle(a, h.onNotice(staff.DeleteRoute("/notices/{id}", staff.NoticesTag, "delete a draft", model.WriteNotices)).
+		Versioned(versions.Notice), h.discardNotice)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/files/{file_id}", staff.NoticesTag,
 		"a notice's attachment, a photo of its posting, or a file of an objection", model.ReadNotices)), h.noticeFile)
 	h.noticeStages(a)

@@ -9,17 +9,18 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/notices"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) noticeStages(a *api.API) {
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/review", staff.NoticesTag,
-		"review another person's draft, or a material edit, which then becomes a version", model.WriteNotices)),
-		h.reviewNotice)
+		"review another person's draft, or a material edit, which then becomes a version", model.WriteNotices)).
+		Versioned(versions.Notice), h.reviewNotice)
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/publish", staff.NoticesTag,
-		"publish a notice, now or at a given time", model.WriteNotices)), h.publishNotice)
+		"publish a notice, now or at a given time", model.WriteNotices)).Versioned(versions.Notice), h.publishNotice)
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/revise", staff.NoticesTag,
 		"revise a published notice; its publicity period restarts, and some kinds need a review first",
-		model.WriteNotices)), h.reviseNotice)
+		model.WriteNotices)).Versioned(versions.Notice), h.reviseNotice)
 	api.Handle(a, h.onNotice(staff.PostRoute("/notices/{id}/withdraw", staff.NoticesTag,
 		"withdraw a notice, with a reason", model.WriteNotices)), h.withdrawNotice)
 }

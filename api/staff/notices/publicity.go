@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/notices"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerPublicity(a *api.API) {
@@ -18,7 +19,7 @@ func (h *handlers) registerPublicity(a *api.API) {
 		"the minimum length of a publicity period, by subject", model.ReadNotices), h.publicityTerms)
 	api.Handle(a, staff.PutRoute("/publicity-terms/{subject}", staff.NoticesTag,
 		"set the minimum length of a publicity period, for notices drafted from now on",
-		model.SetRouting), h.setPublicityTerm)
+		model.SetRouting).Versioned(versions.PublicityTerm), h.setPublicityTerm)
 	api.HandleOn(a, h.onNotice(staff.CreateRoute("/notices/{id}/postings", staff.NoticesTag,
 		"record that a notice was posted on a wall, with photos as proof", model.ReadNotices)), h.postNotice)
 	api.HandleOn(a, h.onNotice(staff.GetRoute("/notices/{id}/statement.pdf", staff.NoticesTag,
@@ -26,7 +27,15 @@ func (h *handlers) registerPublicity(a *api.API) {
 }
 
 func (h *handlers) publicityTerms(ctx context.Context, _ *struct{}) (*api.Body[api.List[notices.Term]], error) {
-	return api.AnswerAll(h.Notices.Terms(ctx, api.Caller(ctx).AreaCode))
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.PublicityTerm)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.Notices.Terms(ctx, api.Caller(ctx).AreaCode)
+	for i := range rows {
+		rows[i].ETag = tags.ETag(rows[i].Subject)
+	}
+	return api.AnswerAll(rows, err)
 }
 
 func (h *handlers) setPublicityTerm(ctx context.Context, in *struct {

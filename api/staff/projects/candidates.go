@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/projects"
+	"gongdi/service/support/versions"
 )
 
 const projectTag = "改造项目"
@@ -17,9 +18,11 @@ func (h *handlers) registerCandidates(a *api.API) {
 	api.Handle(a, staff.GetRoute("/project-candidates", projectTag,
 		"list estates with their eligibility for renewal and what is missing", model.ReadCandidates), h.listCandidates)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/eligibility", projectTag,
-		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)), h.showEligibility)
+		"the policy's conditions for one estate, with the evidence", model.ReadCandidates)).Versioned(versions.Estate),
+		h.showEligibility)
 	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/findings", projectTag,
-		"enter findings on an estate's eligibility; those left out are unchanged", model.EnterFindings)), h.recordFindings)
+		"enter findings on an estate's eligibility; those left out are unchanged", model.EnterFindings)).
+		Versioned(versions.Estate), h.recordFindings)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/findings/{aspect}/files/{file_id}", projectTag,
 		"a picture or paper of a finding", model.ReadCandidates)), h.findingFile)
 }

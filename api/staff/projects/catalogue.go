@@ -5,18 +5,19 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/staff"
-	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/schemes"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerCatalogue(a *api.API) {
 	api.Handle(a, staff.GetRoute("/scheme-catalogue", schemesTag,
 		"the catalogue of works that schemes may contain, by class", model.ReadSchemes), h.showCatalogue)
 	api.Handle(a, staff.PutRoute("/scheme-catalogue/classes/{code}", schemesTag,
-		"add or change a class of the catalogue", model.EditCatalogue), h.setSchemeClass)
+		"add or change a class of the catalogue", model.EditCatalogue).Versioned(versions.SchemeClass), h.setSchemeClass)
 	api.Handle(a, staff.PutRoute("/scheme-catalogue/contents/{code}", schemesTag,
-		"add, change or retire a kind of work in the catalogue", model.EditCatalogue), h.setSchemeContent)
+		"add, change or retire a kind of work in the catalogue", model.EditCatalogue).Versioned(versions.SchemeContent),
+		h.setSchemeContent)
 }
 
 type catalogueBody struct {
@@ -28,6 +29,8 @@ type catalogueBody struct {
 type schemeClassBody struct {
 	Code string `json:"code"`
 	SchemeClassFields
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // SchemeClassFields holds the editable fields of a class of works, such as 基础类, in the scheme catalogue.
@@ -41,6 +44,8 @@ type schemeContentBody struct {
 	Code      string `json:"code"`
 	ClassName string `json:"class_name"`
 	SchemeContentFields
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // SchemeContentFields holds the editable fields of one kind of work (改造内容) in the scheme catalogue.
@@ -63,20 +68,33 @@ type CataloguePath struct {
 }
 
 func (h *handlers) showCatalogue(ctx context.Context, _ *struct{}) (*api.Body[catalogueBody], error) {
+	classTags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.SchemeClass)
+	if err != nil {
+		return nil, err
+	}
+	contentTags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.SchemeContent)
+	if err != nil {
+		return nil, err
+	}
 	classes, contents, err := h.Schemes.Catalogue(ctx, api.Caller(ctx).AreaCode)
 	if err != nil {
 		return nil, err
 	}
 	b := catalogueBody{Parts: model.SchemeParts}
 	for _, c := range classes {
-		b.Classes = append(b.Classes, schemeClassBody{c.Code, SchemeClassFields{c.Name, c.Position, c.ComesLast}})
+		fields := SchemeClassFields{c.Name, c.Position, c.ComesLast}
+		b.Classes = append(b.Classes, schemeClassBody{c.Code, fields, classTags.ETag(c.Code)})
 	}
-	b.Contents = slicex.Map(contents, schemeContent)
+	for _, c := range contents {
+		body := schemeContent(c)
+		body.ETag = contentTags.ETag(c.Code)
+		b.Contents = append(b.Contents, body)
+	}
 	return api.Answer(b), nil
 }
 
 func schemeContent(c schemes.Content) schemeContentBody {
-	return schemeContentBody{c.Code, c.ClassName, SchemeContentFields{
+	return schemeContentBody{Code: c.Code, ClassName: c.ClassName, SchemeContentFields: SchemeContentFields{
 		Part: c.Part, Class: c.ClassCode, Name: c.Name, Unit: c.Unit, Position: c.Position, Categories: c.Categories,
 		Underground: c.Underground, Safety: c.Safety, Retired: c.Retired,
 	}}

@@ -7,12 +7,13 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerFinished(a *api.API) {
 	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/finished", projectTag,
 		"enter an estate that was renewed earlier, as an imported row with these two days would",
-		model.EditProjects)), h.recordFinished)
+		model.EditProjects)).Versioned(versions.Estate), h.recordFinished)
 }
 
 // finishedDays holds the dates of acceptance and handover of an estate that was renewed earlier (早已完工).

@@ -12,15 +12,17 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/service/committees"
 	"gongdi/service/projects"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerManagements(a *api.API) {
 	const tag = "长效管理"
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management", tag,
-		"an estate's long-term management and its residents' bodies", model.ReadManagements)), h.showManagement)
+		"an estate's long-term management and its residents' bodies", model.ReadManagements)).
+		Versioned(versions.Management), h.showManagement)
 	api.HandleOn(a, h.onCandidate(staff.PutRoute("/estates/{id}/management", tag,
 		"settle how an estate is kept: by its residents, a company that the owners hired, "+
-			"its community or its former employer", model.RecordManagement)),
+			"its community or its former employer", model.RecordManagement)).Versioned(versions.Management),
 		h.settleManagement)
 	api.Handle(a, h.onCandidate(staff.GetRoute("/estates/{id}/management/files/{file_id}", tag,
 		"a file on an estate's long-term management", model.ReadManagements)), h.managementFile)

@@ -16,6 +16,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/service/projects"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) registerProjects(a *api.API) {
@@ -25,21 +26,24 @@ func (h *handlers) registerProjects(a *api.API) {
 	api.Handle(a, staff.GetRoute("/projects", projectTag,
 		"the project ledger of one's area; a department gets its own projects", model.ReadProjects), h.listProjects)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}", projectTag, "a project with its steps and what each lacks",
-		model.ReadProjects)), h.showProject)
+		model.ReadProjects)).Versioned(versions.Project), h.showProject)
 	api.HandleOn(a, h.onProject(staff.PutRoute("/projects/{id}", projectTag,
-		"set a project's entry in the project ledger", model.EditProjects)), h.replaceProject)
+		"set a project's entry in the project ledger", model.EditProjects)).Versioned(versions.Project), h.replaceProject)
 	api.HandleOn(a, h.onProject(staff.PutRoute("/projects/{id}/dates", projectTag,
-		"set a project's milestone dates; those left out are unchanged", model.ReportProjects)), h.dateProject)
+		"set a project's milestone dates; those left out are unchanged", model.ReportProjects)).
+		Versioned(versions.Project), h.dateProject)
 	api.HandleOn(a, h.onProjectToRecord(staff.PutRoute("/projects/{id}/acceptance", projectTag,
-		"record the acceptance, the report to the county and the handover", model.RecordProjects)), h.acceptProject)
+		"record the acceptance, the report to the county and the handover", model.RecordProjects)).
+		Versioned(versions.Project), h.acceptProject)
 	api.Handle(a, h.onProject(staff.PutRoute("/projects/{id}/departments", projectTag,
 		"name the departments that may enter a project's progress, papers and acceptance",
-		model.AssignProjects)), h.setDepartments)
+		model.AssignProjects)).Versioned(versions.Project), h.setDepartments)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/fill-ledger", projectTag,
-		"copy works, money and dates from the approved schemes into a project that has none", model.EditProjects)),
-		h.fillLedger)
+		"copy works, money and dates from the approved schemes into a project that has none", model.EditProjects)).
+		Versioned(versions.Project), h.fillLedger)
 	api.Handle(a, h.onProject(staff.PutRoute("/projects/{id}/zone-payment", projectTag,
-		"set what fraction of the zone's shared budget is paid", model.EditProjects)), h.setZonePayment)
+		"set what fraction of the zone's shared budget is paid", model.EditProjects)).Versioned(versions.Project),
+		h.setZonePayment)
 	api.HandleOn(a, h.onProject(staff.PostRoute("/projects/{id}/withdraw", projectTag,
 		"withdraw a project that was created by mistake and has no history", model.EditProjects)), h.withdrawProject)
 	api.Handle(a, h.onProject(staff.PostRoute("/projects/{id}/stop", projectTag,

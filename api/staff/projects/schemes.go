@@ -13,24 +13,26 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/schemes"
+	"gongdi/service/support/versions"
 )
 
 const schemesTag = "改造方案"
 
 func (h *handlers) registerSchemes(a *api.API) {
 	api.Handle(a, staff.CreateRoute("/schemes", schemesTag, "draft the scheme of an estate, a building or a stairwell",
-		model.WriteSchemes), h.createScheme)
+		model.WriteSchemes).Versioned(versions.Scheme), h.createScheme)
 	api.Handle(a, staff.PostRoute("/schemes/suggest", schemesTag,
 		"suggest a scheme's contents from residents' wishes and cases, with the grounds; nothing is stored",
 		model.WriteSchemes), h.suggestScheme)
 	api.Handle(a, staff.GetRoute("/schemes", schemesTag, "the schemes of one's area", model.ReadSchemes), h.listSchemes)
-	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "one version of a scheme", model.ReadSchemes)),
-		h.showScheme)
+	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}", schemesTag, "one version of a scheme",
+		model.ReadSchemes)).Versioned(versions.Scheme), h.showScheme)
 	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}", schemesTag,
-		"change a draft, or make a new version of what is published", model.WriteSchemes)), h.reviseScheme)
+		"change a draft, or make a new version of what is published", model.WriteSchemes)).Versioned(versions.Scheme),
+		h.reviseScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/publish", schemesTag,
 		"publish the current version, which can never change again, and begin its publicity period; "+
-			"a notice that needs a review stays a draft", model.WriteSchemes)), h.publishScheme)
+			"a notice that needs a review stays a draft", model.WriteSchemes)).Versioned(versions.Scheme), h.publishScheme)
 	api.Handle(a, h.onScheme(staff.PostRoute("/schemes/{id}/withdraw", schemesTag,
 		"take a scheme back that is not approved",
 		model.WriteSchemes)), h.withdrawScheme)
@@ -49,10 +51,11 @@ func (h *handlers) registerSchemes(a *api.API) {
 	api.HandleOn(a, h.onScheme(staff.GetRoute("/schemes/{id}/motion-wording", schemesTag,
 		"preview the wording of the vote on the current version", model.DraftMotions)), h.wordSchemeMotion)
 	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}/motion", schemesTag,
-		"link an owners' vote to the current version", model.WriteSchemes)), h.linkSchemeMotion)
+		"link an owners' vote to the current version", model.WriteSchemes)).Versioned(versions.Scheme),
+		h.linkSchemeMotion)
 	api.Handle(a, h.onScheme(staff.PutRoute("/schemes/{id}/collection", schemesTag,
-		"skip collecting the residents' contribution to the approved version for now, or undo that", model.EnterFunds)),
-		h.passOverCollection)
+		"skip collecting the residents' contribution to the approved version for now, or undo that", model.EnterFunds)).
+		Versioned(versions.Scheme), h.passOverCollection)
 	h.registerCatalogue(a)
 }
 

@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
+	"gongdi/service/support/versions"
 )
 
 // maskedContact holds the masked name, address and telephone numbers of a living owner.
@@ -28,7 +29,7 @@ type maskedNumber struct {
 
 func (h *handlers) registerContacts(a *api.API) {
 	route := func(path, summary string) api.Route {
-		r := staff.NewRoute(http.MethodPatch, path, "房屋档案", summary, model.EditRegistry)
+		r := staff.NewRoute(http.MethodPatch, path, "房屋档案", summary, model.EditRegistry).Versioned(versions.Home)
 		return h.onHome(r)
 	}
 	api.Handle(a, route("/properties/{id}/contacts", "set who lives in a home, and its owners' postal addresses"),

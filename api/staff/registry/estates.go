@@ -9,6 +9,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/registry"
+	"gongdi/service/support/versions"
 )
 
 // filePath identifies a file that is attached to an object.
@@ -28,12 +29,14 @@ func (h *handlers) registerEstates(a *api.API) {
 	api.Handle(a, staff.GetRoute("/estates", tag, "list the estates of the caller's area",
 		model.ReadRegistry), h.listEstates)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/page", tag,
-		"an estate with its stage, votes, lifts, money, notices and open cases", model.ReadRegistry)), h.showEstatePage)
+		"an estate with its stage, votes, lifts, money, notices and open cases", model.ReadRegistry)).
+		Versioned(versions.Estate), h.showEstatePage)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/way", tag,
-		"an estate's stage, its next step, and what earlier stages lack", model.ReadRegistry)), h.showEstateWay)
+		"an estate's stage, its next step, and what earlier stages lack", model.ReadRegistry)).Versioned(versions.Estate),
+		h.showEstateWay)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.NewRoute(http.MethodPatch, "/estates/{id}", tag,
 		"rename an estate, move it to another community, or set its dates or area sources",
-		model.EditRegistry)), h.changeEstate)
+		model.EditRegistry)).Versioned(versions.Estate), h.changeEstate)
 	api.Handle(a, staff.OnEstate(h.Registry, staff.GetRoute("/estates/{id}/buildings", tag, "the buildings of an estate",
 		model.ReadRegistry)),
 		h.listBuildings)

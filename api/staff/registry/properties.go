@@ -13,6 +13,7 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/registry/binding"
+	"gongdi/service/support/versions"
 )
 
 // HomeFacts holds the fields that the staff's list of homes and a home's detail view share.
@@ -71,12 +72,13 @@ func (h *handlers) registerProperties(a *api.API) {
 	api.Handle(a, staff.GetRoute("/properties", tag, "list the homes of the caller's area, or only the incomplete ones",
 		model.ReadRegistry),
 		h.listHomes)
-	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}", tag, "a home, its owners masked", model.ReadRegistry)),
-		h.showHome)
+	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}", tag, "a home, its owners masked", model.ReadRegistry)).
+		Versioned(versions.Home), h.showHome)
 	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/page", tag,
-		"everything about a home in one response, for the counter and the telephone", model.ReadRegistry)), h.showPage)
+		"everything about a home in one response, for the counter and the telephone", model.ReadRegistry)).
+		Versioned(versions.Home), h.showPage)
 	api.Handle(a, h.onHome(staff.NewRoute(http.MethodPatch, "/properties/{id}", tag, "complete or correct a home",
-		model.EditRegistry)), h.correctHome)
+		model.EditRegistry)).Versioned(versions.Home), h.correctHome)
 	api.Handle(a, h.onHome(staff.GetRoute("/properties/{id}/history", tag,
 		"the change history of a home, the latest first", model.ReadRegistry)), h.listHomeChanges)
 	api.Handle(a, h.onHome(staff.PostRoute("/properties/{id}/reveal", tag,

@@ -12,27 +12,28 @@ import (
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/way"
 	"gongdi/service/registry"
+	"gongdi/service/support/versions"
 	"gongdi/service/surveys"
 	"gongdi/service/waiting/answercount"
 )
 
 func (h *handlers) registerSurveys(a *api.API) {
-	api.Handle(a, staff.CreateRoute("/surveys", staff.SurveysTag, "draft a survey", model.WriteSurveys), h.writeSurvey)
+	api.Handle(a, staff.CreateRoute("/surveys", staff.SurveysTag, "draft a survey", model.WriteSurveys).
+		Versioned(versions.Survey), h.writeSurvey)
 	api.Handle(a, staff.GetRoute("/surveys", staff.SurveysTag, "the surveys of one's area, and of the street",
 		model.ReadSurveys),
 		h.listSurveys)
 	api.HandleOn(a, h.onSurvey(staff.GetRoute("/surveys/{id}", staff.SurveysTag, "a survey with its questions",
-		model.ReadSurveys)),
-		h.showSurvey)
+		model.ReadSurveys)).Versioned(versions.Survey), h.showSurvey)
 	api.Handle(a, h.onSurvey(staff.PutRoute("/surveys/{id}", staff.SurveysTag, "rewrite a draft",
-		model.WriteSurveys)),
-		h.rewriteSurvey)
+		model.WriteSurveys)).Versioned(versions.Survey), h.rewriteSurvey)
 	discard := h.onSurvey(staff.DeleteRoute("/surveys/{id}", staff.SurveysTag, "delete a draft", model.WriteSurveys))
-	api.Handle(a, discard, h.discardSurvey)
+	api.Handle(a, discard.Versioned(versions.Survey), h.discardSurvey)
 	api.HandleOn(a, h.onSurvey(staff.CreateRoute("/surveys/{id}/copy", staff.SurveysTag,
 		"copy a survey into a draft, as a new version or the next round", model.WriteSurveys)), h.copySurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/publish", staff.SurveysTag,
-		"publish a survey, which freezes it, and notify its audience", model.WriteSurveys)), h.publishSurvey)
+		"publish a survey, which freezes it, and notify its audience", model.WriteSurveys)).Versioned(versions.Survey),
+		h.publishSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/close", staff.SurveysTag,
 		"end a survey before its time, or end its counting", model.WriteSurveys)), h.closeSurvey)
 	api.Handle(a, h.onSurvey(staff.PostRoute("/surveys/{id}/results-page", staff.SurveysTag,

@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/internal/miniprogram"
 	"gongdi/model"
+	"gongdi/service/support/versions"
 	"gongdi/service/system"
 )
 
@@ -15,7 +16,7 @@ func (h *handlers) registerMiniProgram(a *api.API) {
 	api.Handle(a, staff.PostRoute("/system/mini-program.zip", tag, "the mini-program for WeChat's developer tools",
 		model.ManageSystem), h.packMiniProgram)
 	api.Handle(a, staff.PutRoute("/system/mini-program-release", tag,
-		"say whether WeChat has released the mini-program", model.ManageSystem), h.setRelease)
+		"say whether WeChat has released the mini-program", model.ManageSystem).Versioned(versions.System), h.setRelease)
 }
 
 type miniProgramState struct {

@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/support/versions"
 	"gongdi/service/voting/texting"
 )
 
@@ -14,8 +15,10 @@ func (h *handlers) registerSMS(a *api.API) {
 	write := func(method, path, name string) api.Route {
 		return staff.NewRoute(method, "/system/sms"+path, tag, name, model.ManageSystem)
 	}
-	api.Handle(a, staff.GetRoute("/system/sms", tag, "the SMS settings, without the key", model.ManageSystem), h.showSMS)
-	api.Handle(a, write(http.MethodPut, "", "store the SMS settings; changed ones need a new test"), h.saveSMS)
+	api.Handle(a, staff.GetRoute("/system/sms", tag, "the SMS settings, without the key", model.ManageSystem).
+		Versioned(versions.SMS), h.showSMS)
+	api.Handle(a, write(http.MethodPut, "", "store the SMS settings; changed ones need a new test").
+		Versioned(versions.SMS), h.saveSMS)
 	api.Handle(a, write(http.MethodPost, "/test", "send each template to one number"), h.testSMS)
 	api.Handle(a, write(http.MethodPost, "/enable", "switch SMS on after a test"), h.enableSMS)
 	api.Handle(a, write(http.MethodPost, "/disable", "switch SMS off"), h.disableSMS)

@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/support/backup"
 	"gongdi/service/support/settings"
+	"gongdi/service/support/versions"
 	"gongdi/service/system"
 )
 
@@ -29,10 +30,10 @@ func Register(a *api.API, s app.Services) {
 	h.registerSetup(a)
 	h.registerSMS(a)
 	put := func(path, name string) api.Route {
-		return staff.PutRoute(path, tag, name, model.ManageSystem)
+		return staff.PutRoute(path, tag, name, model.ManageSystem).Versioned(versions.System)
 	}
 	api.Handle(a, staff.GetRoute("/system/status", tag, "the system's health checks, and what needs attention",
-		model.ReadSystem), h.showStatus)
+		model.ReadSystem).Versioned(versions.System), h.showStatus)
 	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem), h.listBackups)
 	api.Handle(a, staff.PostRoute("/system/backups", tag, "request a backup now",
 		model.ManageSystem), h.requestBackup)

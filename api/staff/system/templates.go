@@ -7,14 +7,16 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/service/support/messages"
+	"gongdi/service/support/versions"
 	"gongdi/service/system"
 )
 
 func (h *handlers) registerTemplates(a *api.API) {
 	api.Handle(a, staff.GetRoute("/system/message-templates", tag,
-		"the mini-program's templates at WeChat, with proposed fields and samples", model.ManageSystem), h.listTemplates)
+		"the mini-program's templates at WeChat, with proposed fields and samples", model.ManageSystem).
+		Versioned(versions.System), h.listTemplates)
 	api.Handle(a, staff.PutRoute("/system/message-template", tag,
-		"choose the template for all subscribe messages", model.ManageSystem), h.setTemplate)
+		"choose the template for all subscribe messages", model.ManageSystem).Versioned(versions.System), h.setTemplate)
 }
 
 func (h *handlers) listTemplates(ctx context.Context, _ *struct{}) (

@@ -8,6 +8,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/support/versions"
 	"gongdi/service/voting"
 	"gongdi/service/voting/motion"
 )
@@ -24,13 +25,14 @@ func (h *handlers) registerAssemblies(a *api.API) {
 	}
 	create := staff.CreateRoute("/assemblies", tag, "draft an assembly with its motions", model.DraftMotions)
 	create.MaxBody = largestAssembly
-	api.Handle(a, create, h.writeAssembly)
+	api.Handle(a, create.Versioned(versions.Vote), h.writeAssembly)
 	replace := staff.PutRoute(one, tag, "replace an assembly's draft", model.DraftMotions)
 	replace.MaxBody = largestAssembly
-	api.Handle(a, api.On(replace, h.findAssembly), h.rewriteAssembly)
+	api.Handle(a, api.On(replace, h.findAssembly).Versioned(versions.Vote), h.rewriteAssembly)
 	api.Handle(a, staff.GetRoute("/assemblies", tag, "assemblies of one's area", model.ReadMotions), h.listAssemblies)
-	api.HandleOn(a, get("", "an assembly", model.ReadMotions), h.showMotion)
-	api.Handle(a, conduct("/publish", "freeze the roll and publish all its motions"), h.publishMotion)
+	api.HandleOn(a, get("", "an assembly", model.ReadMotions).Versioned(versions.Vote), h.showMotion)
+	api.Handle(a, conduct("/publish", "freeze the roll and publish all its motions").Versioned(versions.Vote),
+		h.publishMotion)
 	api.Handle(a, conduct("/extend", "extend an assembly's voting time"), h.extendMotion)
 	api.Handle(a, conduct("/close", "seal the results of all motions of an assembly"), h.closeMotion)
 	api.Handle(a, conduct("/cancel", "end an assembly without a result"), h.cancelMotion)

@@ -6,13 +6,15 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/support/versions"
 	"gongdi/service/voting/motion"
 )
 
 func (h *handlers) registerAttachments(a *api.API) {
 	const tag = "表决管理"
 	api.Handle(a, h.onQuestion(staff.PutRoute("/motions/{id}/files", tag,
-		"set all attachments of a draft; they cannot change after publication", model.DraftMotions)), h.setAttachments)
+		"set all attachments of a draft; they cannot change after publication", model.DraftMotions)).
+		Versioned(versions.Vote), h.setAttachments)
 	api.Handle(a, h.onQuestion(staff.GetRoute("/motions/{id}/files/{file_id}", tag, "an attachment", model.ReadMotions)),
 		h.showAttachment)
 }

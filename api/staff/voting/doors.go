@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/service/support/versions"
 	"gongdi/service/voting/doors"
 )
 
@@ -28,7 +29,7 @@ func (h *handlers) registerDoors(a *api.API) {
 	api.Handle(a, staff.GetRoute("/grid-members", tag, "list the grid workers of one's area, with their buildings",
 		model.AssignGrid), h.listGrid)
 	api.HandleOn(a, api.On(staff.PutRoute("/grid-members/{id}/buildings", tag, "assign buildings to a grid worker",
-		model.AssignGrid), api.ByID(h.Voting.Doors.FindGridMember)), h.assignGrid)
+		model.AssignGrid), api.ByID(h.Voting.Doors.FindGridMember)).Versioned(versions.Grid), h.assignGrid)
 }
 
 type visitedBody struct {
@@ -64,7 +65,15 @@ func (h *handlers) takeBackVisit(ctx context.Context, m *model.Motion, in *struc
 }
 
 func (h *handlers) listGrid(ctx context.Context, _ *struct{}) (*api.Body[api.List[doors.GridMember]], error) {
-	return api.AnswerAll(h.Voting.Doors.ListGridMembers(ctx, api.Caller(ctx)))
+	tags, err := h.Versions.ReadList(ctx, api.Caller(ctx), versions.Grid)
+	if err != nil {
+		return nil, err
+	}
+	rows, err := h.Voting.Doors.ListGridMembers(ctx, api.Caller(ctx))
+	for i := range rows {
+		rows[i].ETag = tags.ETag(rows[i].ID)
+	}
+	return api.AnswerAll(rows, err)
 }
 
 func (h *handlers) assignGrid(ctx context.Context, staff *model.Staff, in *struct {

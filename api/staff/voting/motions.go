@@ -14,6 +14,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/vote"
 	"gongdi/model/rule/way"
+	"gongdi/service/support/versions"
 	"gongdi/service/voting"
 	"gongdi/service/voting/doors"
 	"gongdi/service/voting/motion"
@@ -161,16 +162,18 @@ func (t *DraftTerms) newDraft() voting.Draft {
 
 func (h *handlers) registerMotions(a *api.API) {
 	const tag = "表决管理"
-	api.Handle(a, staff.CreateRoute("/motions", tag, "draft a motion", model.DraftMotions), h.writeMotion)
+	api.Handle(a, staff.CreateRoute("/motions", tag, "draft a motion", model.DraftMotions).Versioned(versions.Vote),
+		h.writeMotion)
 	api.Handle(a, staff.GetRoute("/motions", tag, "motions of one's area", model.ReadMotions), h.listMotions)
 	api.Handle(a, h.onMotion(staff.PutRoute("/motions/{id}/silence-rule", tag,
 		"set the estate's rule that non-voters follow the majority; it is shown beside the result and never decides it",
-		model.ConductMotions)), h.setSilence)
-	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)), h.showMotion)
+		model.ConductMotions)).Versioned(versions.Vote), h.setSilence)
+	api.HandleOn(a, h.onQuestion(staff.GetRoute("/motions/{id}", tag, "a motion", model.ReadMotions)).
+		Versioned(versions.Vote), h.showMotion)
 	api.Handle(a, h.onMotion(staff.PutRoute("/motions/{id}", tag, "replace a motion's draft",
-		model.DraftMotions)), h.rewriteMotion)
+		model.DraftMotions)).Versioned(versions.Vote), h.rewriteMotion)
 	discard := h.onMotion(staff.DeleteRoute("/motions/{id}", tag, "delete a draft", model.DraftMotions))
-	api.Handle(a, discard, h.discardMotion)
+	api.Handle(a, discard.Versioned(versions.Vote), h.discardMotion)
 	api.Handle(a, h.onMotion(staff.CreateRoute("/motions/{id}/copy", tag, "copy a motion into a new draft",
 		model.DraftMotions)), h.copyMotion)
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/preflight", tag,
@@ -180,8 +183,7 @@ func (h *handlers) registerMotions(a *api.API) {
 	api.HandleOn(a, h.onMotion(staff.GetRoute("/motions/{id}/seal-preflight", tag,
 		"the checks before sealing: what blocks it, and warnings", model.ConductMotions)), h.sealPreflight)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/publish", tag, "freeze the roll and publish",
-		model.ConductMotions)),
-		h.publishMotion)
+		model.ConductMotions)).Versioned(versions.Vote), h.publishMotion)
 	api.Handle(a, h.onMotion(staff.PostRoute("/motions/{id}/extend", tag,
 		"extend the voting time; a poll that lacks its quorum can be extended after its close, until the seal",
 		model.ConductMotions)), h.extendMotion)

@@ -90,7 +90,7 @@ func (s *Service) SetProfile(ctx context.Context, caller model.Caller, p Profile
 	if p.Policy.Title == "" {
 		return fault.InvalidField("body.policy_title", "请填写文件名称")
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		before, err := ReadProfile(tx)
 		if err != nil {
 			return err

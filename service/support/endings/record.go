@@ -72,6 +72,9 @@ func (s *Service) Transact(ctx context.Context, dryRun bool,
 	}
 	ctx = context.WithValue(ctx, dryRunInContext{}, true)
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) (err error) {
+		if err := store.CheckCondition(ctx, tx); err != nil {
+			return err
+		}
 		view, err = fn(ctx, tx)
 		return cmp.Or(err, errRollBack)
 	})

@@ -33,6 +33,8 @@ type Account struct {
 	DepartmentRetired bool `json:"department_retired,omitempty" doc:"true if the account's department is retired, so that the account cannot log in"`
 	PasswordExpired   bool `json:"password_expired,omitempty" doc:"true if the password has expired and must be changed at the next login"`
 	MustEnrol         bool `json:"-"` // a second factor is required, and the account has none
+
+	ETag string `json:"etag,omitempty" doc:"in the list: the row's version, for If-Match"`
 }
 
 // Account returns the staff account with the given ID.

@@ -23,6 +23,8 @@ type Division struct {
 	Address   string         `json:"address,omitempty" doc:"the address of the office that residents visit in person"`
 	Hours     string         `json:"hours,omitempty" doc:"the office's opening hours"`
 	Parts     []Division     `json:"children"`
+
+	ETag string `json:"etag,omitempty" doc:"in the list and when the area is added: its version, for If-Match"`
 }
 
 // NewDivision returns the view of an area with the given areas below it.

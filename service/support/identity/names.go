@@ -40,6 +40,11 @@ func (s *Service) Names(ctx context.Context, ids []string) (map[string]string, e
 // SetContact stores the telephone number, address and opening hours of a street's or community's office. It rejects an
 // invalid telephone number.
 func (s *Service) SetContact(ctx context.Context, caller model.Caller, code string, c county.Contact) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error { return s.storeContact(ctx, tx, caller, code, c) })
+}
+
+func (s *Service) storeContact(ctx context.Context, tx *gorm.DB, caller model.Caller, code string,
+	c county.Contact) error {
 	right := model.EditRegistry
 	if caller.Role == model.RoleAdmin {
 		right = model.ManageAreas
@@ -55,13 +60,11 @@ func (s *Service) SetContact(ctx context.Context, caller model.Caller, code stri
 			*text = strings.TrimSpace(*text)
 		}
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := county.SetContact(tx, code, c); err != nil {
-			return fmt.Errorf("set the telephone of area %s: %w", code, err)
-		}
-		return s.Audit.Record(ctx, tx, audit.Entry{
-			Actor: caller, Right: right, Verb: "telephone", ObjectType: "area", ObjectID: code, AreaCode: code,
-		})
+	if err := county.SetContact(tx, code, c); err != nil {
+		return fmt.Errorf("set the telephone of area %s: %w", code, err)
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{
+		Actor: caller, Right: right, Verb: "telephone", ObjectType: "area", ObjectID: code, AreaCode: code,
 	})
 }
 

@@ -1,6 +1,7 @@
 package identity
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -109,36 +110,57 @@ func refuseAcrossStreets(tx *gorm.DB, account model.Staff) error {
 	return err
 }
 
+// AreaChange holds the name of a street or community, and those of its contact details that change.
+type AreaChange struct {
+	Name      string `json:"name" maxLength:"100"`
+	Telephone string `json:"telephone,omitempty" maxLength:"40" doc:"the telephone number that residents call; unchanged if omitted"`
+	Address   string `json:"address,omitempty" maxLength:"100" doc:"the address of the office; unchanged if omitted"`
+}
+
 // RenameArea renames the county, a community, or a street together with its office. Text already stored in published or
 // sealed (封存) documents retains the former name.
-func (s *Service) RenameArea(ctx context.Context, by model.Caller, code, name string) (area model.Area, _ error) {
-	name, err := cleanAreaName(name)
+func (s *Service) RenameArea(ctx context.Context, by model.Caller, code string, c AreaChange) (*model.Area, error) {
+	name, err := cleanAreaName(c.Name)
 	if err != nil {
-		return area, err
+		return nil, err
 	}
-	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		found, err := county.ReadArea(tx, code)
+	area, err := store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.Area, error) {
+		area, err := county.ReadArea(tx, code)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		if by.Kind != Console.Kind && !by.Covers(code) {
-			return fault.ErrNotFound
+			return nil, fault.ErrNotFound
 		}
-		former := found.Name
-		area = *found
-		if area.Name = name; name == former {
-			return nil
+		if c.Telephone != "" || c.Address != "" {
+			contact := county.Contact{Telephone: cmp.Or(c.Telephone, area.Telephone),
+				Address: new(cmp.Or(c.Address, area.Address))}
+			if err := s.storeContact(ctx, tx, by, code, contact); err != nil {
+				return nil, err
+			}
 		}
-		if err := saveAreaName(tx, area, former); err != nil {
-			return err
+		if err := s.storeAreaName(ctx, tx, by, *area, name); err != nil {
+			return nil, err
 		}
-		return s.Audit.Record(ctx, tx, audit.Entry{Actor: by, Right: model.ManageAreas, Verb: "rename",
-			ObjectType: "area", ObjectID: code, AreaCode: code, Reason: former + " 更名为 " + name})
+		return county.ReadArea(tx, code)
 	})
 	if errors.Is(err, gorm.ErrDuplicatedKey) {
-		return area, ErrAreaExists.At("body.name", "同级已有这个名称")
+		return nil, ErrAreaExists.At("body.name", "同级已有这个名称")
 	}
 	return area, err
+}
+
+func (s *Service) storeAreaName(ctx context.Context, tx *gorm.DB, by model.Caller, area model.Area, name string) error {
+	former := area.Name
+	if name == former {
+		return nil
+	}
+	area.Name = name
+	if err := saveAreaName(tx, area, former); err != nil {
+		return err
+	}
+	return s.Audit.Record(ctx, tx, audit.Entry{Actor: by, Right: model.ManageAreas, Verb: "rename",
+		ObjectType: "area", ObjectID: area.Code, AreaCode: area.Code, Reason: former + " 更名为 " + name})
 }
 
 func saveAreaName(tx *gorm.DB, area model.Area, former string) error {

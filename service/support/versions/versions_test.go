@@ -31,7 +31,8 @@ func raceSaves(t *testing.T, nodes []*store.DB) {
 		if err := store.Tx(t.Context(), nodes[0], func(tx *gorm.DB) error { return tx.Create(scheme).Error }); err != nil {
 			t.Fatal(err)
 		}
-		seen, err := (&versions.Service{DB: nodes[0]}).ReadVersion(t.Context(), versions.Scheme, scheme.ID)
+		record := versions.Record{Kind: versions.Scheme, ID: scheme.ID}
+		seen, err := (&versions.Service{DB: nodes[0]}).Read(t.Context(), record)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -40,7 +41,7 @@ func raceSaves(t *testing.T, nodes []*store.DB) {
 		for i := range 6 {
 			writers.Go(func() error {
 				s := &versions.Service{DB: nodes[i%len(nodes)]}
-				ctx := store.WithConditional(t.Context(), s.Expect(versions.Scheme, scheme.ID, []string{seen}))
+				ctx := store.WithConditional(t.Context(), s.Expect(record, []string{seen}))
 				err := store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 					line := model.SchemeLine{SchemeID: scheme.ID, Version: 1, Code: fmt.Sprint(i), State: "planned"}
 					return tx.Create(&line).Error

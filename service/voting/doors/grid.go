@@ -37,6 +37,8 @@ type GridMember struct {
 	ID        string         `json:"id"`
 	Username  string         `json:"username"`
 	Buildings []GridBuilding `json:"buildings" gorm:"-"`
+
+	ETag string `json:"etag,omitempty" gorm:"-" doc:"in the list: the row's version, for If-Match"`
 }
 
 // GridBuilding is a building assigned to a grid worker (网格员).
@@ -80,7 +82,7 @@ func (s *Service) FindGridMember(ctx context.Context, caller model.Caller, staff
 // AssignBuildings replaces the set of buildings assigned to a grid worker (网格员).
 func (s *Service) AssignBuildings(ctx context.Context, caller model.Caller, member *model.Staff,
 	buildingIDs []string) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		var known []string
 		if len(buildingIDs) > 0 {
 			if err := tx.Raw(blocksWithin, buildingIDs, access.Area(caller.AreaCode),
