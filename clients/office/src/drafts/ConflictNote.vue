@@ -10,10 +10,10 @@ const props = defineProps<{ edit: OpenEdit }>()
 const conflicts = computed((): Edit[] =>
   props.edit.conflicts.map((conflict) => ({ ...conflict, to: valueAt(props.edit.form, conflict.path) })),
 )
-const quote = (edits: Edit[]): string =>
-  Array.from(new Set(edits.map(({ path }) => `「${describePath(props.edit.form, path, props.edit.wording)}」`))).join(
-    '',
-  )
+function quote(edits: Edit[]): string {
+  const names = edits.map(({ path }) => `「${describePath(props.edit.form, path, props.edit.wording)}」`)
+  return Array.from(new Set(names)).join('')
+}
 const typed = computed((): string => quote(props.edit.listTyped()))
 const hasChosen = ref(false)
 
