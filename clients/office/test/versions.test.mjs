@@ -20,6 +20,8 @@ const EXCEPTIONS = [
 const DRAFT = /^(motions|assemblies|notices|surveys|schemes|lift-plans|collections)\/\{id\}(\/files)?$/
 // Rows that a PUT creates.
 const CREATED = ['departments/{code}', 'scheme-catalogue/classes/{code}', 'scheme-catalogue/contents/{code}']
+// A home in a list has no ETag, so this form sends the row's `version` in the body.
+const VERSION_IN_BODY = 'registry/AreaField.vue'
 
 const source = new URL('../src/', import.meta.url)
 const files = readdirSync(source, { recursive: true }).filter((file) => /(?<!\.d)\.(ts|vue)$/.test(file))
@@ -39,7 +41,7 @@ test('every PUT and PATCH sends a version, or is a listed exception', () => {
   )
   assert.deepEqual([...new Set(plain.map(({ path }) => path))].sort(), EXCEPTIONS)
   assert.deepEqual(
-    listWrites('writeNew').filter(({ path }) => !CREATED.includes(path)),
+    listWrites('writeNew').filter(({ file, path }) => !CREATED.includes(path) && file !== VERSION_IN_BODY),
     [],
   )
 })
