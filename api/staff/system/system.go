@@ -34,7 +34,8 @@ func Register(a *api.API, s app.Services) {
 	}
 	api.Handle(a, staff.GetRoute("/system/status", tag, "the system's health checks, and what needs attention",
 		model.ReadSystem).Versioned(versions.System), h.showStatus)
-	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem), h.listBackups)
+	api.Handle(a, staff.GetRoute("/system/backups", tag, "the last backups", model.ReadSystem).
+		Versioned(versions.System), h.listBackups)
 	api.Handle(a, staff.PostRoute("/system/backups", tag, "request a backup now",
 		model.ManageSystem), h.requestBackup)
 	api.Handle(a, staff.PostRoute("/system/accepted-loss", tag,

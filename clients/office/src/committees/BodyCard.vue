@@ -1,13 +1,14 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import CorrectButton from '../corrections/CorrectButton.vue'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import FormButton from '../parts/FormButton.vue'
+import FormDialog from '../parts/FormDialog.vue'
 import { CODES, dateOf, fullDay } from '../words'
 import MemberTable from './MemberTable.vue'
 import NameFields from './NameFields.vue'
@@ -24,17 +25,31 @@ const state = computed(() => {
 const papers = computed(() =>
   props.body.file_ids.map((file) => `/api/v1/staff/estates/${props.estateId}/bodies/${props.body.id}/files/${file}`),
 )
-const form = reactive({ recorded_on: '', term_ends_on: '', reason: '' })
-const names = ref<NamesByRole>({})
+const asked = ref<'' | 'details' | 'filing'>('')
+const edit = useEdit(
+  () => props.body,
+  (body) => ({
+    recorded_on: body.recorded_on ?? '',
+    term_ends_on: body.term_ends_on ?? '',
+    reason: '',
+    names: {} as NamesByRole,
+  }),
+  {
+    labels: { ...CODES.member_office, recorded_on: '备案日期', term_ends_on: '任期届满日', reason: '依据' },
+    others: ({ people }) => ({ 成员: people.filter((member) => !member.left_on).map((member) => member.name) }),
+  },
+)
+const { form } = edit
 const files = ref<File[]>([])
 
-function open(recordedOn = '') {
-  Object.assign(form, { recorded_on: recordedOn, term_ends_on: props.body.term_ends_on ?? '', reason: '' })
-  names.value = {}
+function open(dialog: 'details' | 'filing'): void {
+  edit.open()
+  if (dialog === 'filing') form.recorded_on = dateOf()
   files.value = []
+  asked.value = dialog
 }
 async function store() {
-  const listed = listNames<Schema['NewMember']['office']>(names.value, CODES.member_office)
+  const listed = listNames<Schema['NewMember']['office']>(form.names, CODES.member_office)
   const body = {
     recorded_on: form.recorded_on || undefined,
     term_ends_on: form.term_ends_on || undefined,
@@ -42,11 +57,10 @@ async function store() {
     people: listed.map(({ name, role }) => ({ name, office: role })),
     file_ids: await uploadFiles(files.value),
   }
-  await want(api.PATCH('/api/v1/staff/estates/{id}/bodies/{body_id}', { params, body }))
+  await want(edit.PATCH('/api/v1/staff/estates/{id}/bodies/{body_id}', { params, body }))
   emit('changed')
 }
 const printFiling = () => api.GET('/api/v1/staff/estates/{id}/bodies/{body_id}/filing.pdf', { params, parseAs: 'blob' })
-const typed = { form, names }
 </script>
 
 <template>
@@ -76,31 +90,36 @@ const typed = { form, names }
     <MemberTable v-if="body.people.length" :estate-id="estateId" :body="body" @changed="$emit('changed')" />
     <p v-else class="hint">成员姓名尚未登记。</p>
     <p v-if="!body.ended" class="ends">
-      <FormButton words="补录资料" :keep="typed" :keep-for="body.id" :run="store" @open="open(body.recorded_on)">
-        <DateField v-model="form.term_ends_on" label="任期届满日" />
-        <DateField v-if="body.recorded_on" v-model="form.recorded_on" label="备案日期" required />
-        <label v-if="body.term_ends_on && form.term_ends_on !== body.term_ends_on" class="w">
-          更正任期的依据<input v-model="form.reason" required maxlength="500" />
-        </label>
-        <template v-if="body.source === 'papers'">
-          <p class="w">补录尚未登记的成员（本小区居民能看到姓名和职务）：</p>
-          <NameFields v-model="names" :roles="CODES.member_office" />
-        </template>
-        <FileField v-model="files" class="w" label="材料（照片或者 PDF）" />
-      </FormButton>
+      <button @click="open('details')">补录资料</button>
       <DownloadButton v-if="body.source === 'vote'" :name="body.name + '备案材料.pdf'" :load="printFiling">
         打印备案材料
       </DownloadButton>
-      <FormButton
-        v-if="body.kind === 'committee' && !body.recorded_on"
-        class="go"
-        words="登记备案"
-        :run="store"
-        @open="open(dateOf())"
-      >
-        <DateField v-model="form.recorded_on" label="备案日期" required :max="dateOf()" />
-        <FileField v-model="files" class="w" label="备案回执（照片或者 PDF）" />
-      </FormButton>
+      <button v-if="body.kind === 'committee' && !body.recorded_on" class="go" @click="open('filing')">登记备案</button>
     </p>
+    <FormDialog
+      v-if="asked === 'details'"
+      title="补录资料"
+      deed="保存"
+      :edit="edit"
+      :keep="form"
+      :keep-for="body.id"
+      :run="store"
+      @close="asked = ''"
+    >
+      <DateField v-model="form.term_ends_on" label="任期届满日" />
+      <DateField v-if="body.recorded_on" v-model="form.recorded_on" label="备案日期" required />
+      <label v-if="body.term_ends_on && form.term_ends_on !== body.term_ends_on" class="w">
+        更正任期的依据<input v-model="form.reason" required maxlength="500" />
+      </label>
+      <template v-if="body.source === 'papers'">
+        <p class="w">补录尚未登记的成员（本小区居民能看到姓名和职务）：</p>
+        <NameFields v-model="form.names" :roles="CODES.member_office" />
+      </template>
+      <FileField v-model="files" class="w" label="材料（照片或者 PDF）" />
+    </FormDialog>
+    <FormDialog v-if="asked === 'filing'" title="登记备案" deed="保存" :edit="edit" :run="store" @close="asked = ''">
+      <DateField v-model="form.recorded_on" label="备案日期" required :max="dateOf()" />
+      <FileField v-model="files" class="w" label="备案回执（照片或者 PDF）" />
+    </FormDialog>
   </section>
 </template>

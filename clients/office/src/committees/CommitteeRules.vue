@@ -1,7 +1,7 @@
 <script setup lang="ts">
-import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import FormButton from '../parts/FormButton.vue'
 import LoadState from '../parts/LoadState.vue'
 
@@ -20,10 +20,15 @@ const FIELDS: [keyof Rules, string, string][] = [
   ['term_years', '任期最长', '年'],
 ]
 const rules = useQuery(() => want(api.GET('/api/v1/staff/committee-rules')))
-const form = ref<Rules>()
+const edit = useEdit(
+  () => rules.data.value,
+  (stored) => stored,
+  { labels: Object.fromEntries(FIELDS.map(([name, words, unit]) => [name, `${words}（${unit}）`])) },
+)
+const { form } = edit
 
 async function store() {
-  await want(api.PUT('/api/v1/staff/committee-rules', { body: form.value! }))
+  await want(edit.PUT('/api/v1/staff/committee-rules', { body: form }))
   await rules.refresh()
 }
 </script>
@@ -36,9 +41,9 @@ async function store() {
         <li v-for="[name, words, unit] in FIELDS" :key="name">{{ words }}：{{ rules.data.value![name] }} {{ unit }}</li>
       </ul>
       <p v-if="mayEdit" class="ends">
-        <FormButton words="调整期限和人数" :run="store" @open="form = { ...rules.data.value! }">
+        <FormButton words="调整期限和人数" :edit="edit" :run="store">
           <label v-for="[name, words, unit] in FIELDS" :key="name">
-            {{ words }}（{{ unit }}）<input v-model.number="form![name]" type="number" min="1" required />
+            {{ words }}（{{ unit }}）<input v-model.number="form[name]" type="number" min="1" required />
           </label>
           <p class="hint w">对本街道尚未办完的步骤立即生效。</p>
         </FormButton>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import FormButton from '../parts/FormButton.vue'
 import { CODES, fullDay } from '../words'
 
@@ -8,11 +8,16 @@ import { CODES, fullDay } from '../words'
 type Election = Schema['ElectionView']
 const props = defineProps<{ estateId: string; elections: Election[] }>()
 const emit = defineEmits<{ changed: [] }>()
-const form = reactive({ purpose: 'by_election' as Election['purpose'], reason: '' })
+const edit = useEdit(
+  () => undefined as Election | undefined,
+  ({ purpose }) => ({ purpose, reason: '' }),
+  { labels: { purpose: '选举用途', reason: '依据' }, values: { purpose: CODES.election_purpose } },
+)
+const { form } = edit
 
 async function correct(election: Election) {
   const params = { path: { id: props.estateId, motion_id: election.id } }
-  await want(api.PUT('/api/v1/staff/estates/{id}/elections/{motion_id}/purpose', { params, body: form }))
+  await want(edit.PUT('/api/v1/staff/estates/{id}/elections/{motion_id}/purpose', { params, body: form }))
   emit('changed')
 }
 </script>
@@ -46,8 +51,9 @@ async function correct(election: Election) {
               words="更正用途"
               :title="'更正用途：' + election.title"
               :aria-label="'更正用途：' + election.title"
+              :edit="edit"
               :run="() => correct(election)"
-              @open="Object.assign(form, { purpose: election.purpose, reason: '' })"
+              @open="edit.open(election)"
             >
               <p class="hint w">这次选举发布时没有注明用途，请按会议公告核对。更正不改变计票结果。</p>
               <label class="w">

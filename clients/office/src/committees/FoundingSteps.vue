@@ -3,6 +3,7 @@ import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import CorrectButton from '../corrections/CorrectButton.vue'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
 import FileField from '../parts/FileField.vue'
@@ -23,28 +24,39 @@ const founding = computed(() => props.page.founding)
 const isFormed = computed(() => founding.value?.steps.some((s) => s.code === 'officers' && s.done_on))
 const isRecorded = (code: string): code is Recorded => RECORDED.some((step) => step === code)
 const step = ref<Recorded>()
-const on = ref('')
-const names = ref<NamesByRole>({})
 const files = ref<File[]>([])
 const reason = ref('')
+const edit = useEdit(() => props.page, readStep, {
+  labels: { ...CODES.preparer_role, on: '日期' },
+  others: ({ founding }) =>
+    Object.fromEntries(founding?.steps.filter((s) => s.code !== step.value).map((s) => [s.name, s.done_on]) ?? []),
+})
+const { form } = edit
 
-function open(code: Recorded, doneOn?: string) {
-  const listed = founding.value?.preparers ?? []
+function readStep(page: Schema['CommitteePage']): { on: string; names: NamesByRole } {
+  const running = page.founding?.open ? page.founding : undefined
+  const listed = step.value === 'prepared' ? (running?.preparers ?? []) : []
   const namesOf = (role: string) => listed.filter((p) => p.role === role).map((p) => p.name)
-  names.value = Object.fromEntries(Object.keys(CODES.preparer_role).map((role) => [role, namesOf(role).join('、')]))
-  on.value = doneOn ?? dateOf()
-  files.value = []
+  return {
+    on: running?.steps.find((s) => s.code === step.value)?.done_on ?? '',
+    names: Object.fromEntries(Object.keys(CODES.preparer_role).map((role) => [role, namesOf(role).join('、')])),
+  }
+}
+function open(code: Recorded): void {
   step.value = code
+  edit.open()
+  form.on ||= dateOf()
+  files.value = []
 }
 async function record() {
-  const preparers = listNames<Schema['Preparer']['role']>(names.value, CODES.preparer_role)
+  const preparers = listNames<Schema['Preparer']['role']>(form.names, CODES.preparer_role)
   const body = {
-    on: on.value,
+    on: form.on,
     file_ids: await uploadFiles(files.value),
     ...(step.value === 'prepared' && { preparers }),
   }
   const path = { id: props.id, step: step.value! }
-  await want(api.PUT('/api/v1/staff/estates/{id}/founding/steps/{step}', { params: { path }, body }))
+  await want(edit.PUT('/api/v1/staff/estates/{id}/founding/steps/{step}', { params: { path }, body }))
   emit('changed')
 }
 async function abandon() {
@@ -52,7 +64,6 @@ async function abandon() {
   emit('changed')
 }
 const printPreparers = () => api.GET('/api/v1/staff/estates/{id}/founding/preparers.pdf', { params, parseAs: 'blob' })
-const typed = { on, names }
 </script>
 
 <template>
@@ -82,7 +93,7 @@ const typed = { on, names }
               v-if="founding.open && isRecorded(s.code)"
               class="link"
               :aria-label="(s.done_on ? '修改：' : '登记：') + s.name"
-              @click="open(s.code, s.done_on)"
+              @click="open(s.code)"
             >
               {{ s.done_on ? '修改' : '登记' }}
             </button>
@@ -113,12 +124,13 @@ const typed = { on, names }
       v-if="step"
       :title="CODES.founding_step[step]!"
       deed="保存"
-      :keep="typed"
+      :edit="edit"
+      :keep="form"
       :run="record"
       @close="step = undefined"
     >
-      <DateField v-model="on" label="日期" required :max="dateOf()" />
-      <NameFields v-if="step === 'prepared'" v-model="names" :roles="CODES.preparer_role" :required="['leader']" />
+      <DateField v-model="form.on" label="日期" required :max="dateOf()" />
+      <NameFields v-if="step === 'prepared'" v-model="form.names" :roles="CODES.preparer_role" :required="['leader']" />
       <p v-if="step === 'posted'" class="hint w">
         会议召开 {{ page.rules.post_days }}
         日以前公示：业主名单和面积、会议方案、议事规则和管理规约的草案、候选人、选举办法。

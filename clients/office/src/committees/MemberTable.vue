@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { ref } from 'vue'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import HomeField from '../registry/HomeField.vue'
@@ -13,7 +14,16 @@ const props = defineProps<{ estateId: string; body: Schema['BodyView'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const CHANGES = { moveUp: '递补', office: '改职务', home: '选房屋', leave: '离任' }
 const asked = ref<{ change: Change; member: Member }>()
-const form = reactive({ office: 'member' as Member['office'], property_id: '', door: '', left_on: '', reason: '' })
+const edit = useEdit(
+  () => asked.value?.member,
+  ({ office, left_on }) => ({ office, property_id: '', door: '', left_on: left_on ?? '', reason: '' }),
+  {
+    labels: { office: '职务', property_id: '房屋', door: '房屋', left_on: '离任日期', reason: '依据' },
+    values: { office: CODES.member_office },
+    others: ({ home }) => ({ 房屋: home }),
+  },
+)
+const { form } = edit
 
 function listChanges(member: Member): Change[] {
   if (props.body.ended || member.left_on) return []
@@ -22,21 +32,18 @@ function listChanges(member: Member): Change[] {
   return member.sold || !member.home ? [...first, 'home', 'leave'] : [...first, 'leave']
 }
 function open(change: Change, member: Member) {
-  Object.assign(form, { office: member.office, property_id: '', door: '', left_on: dateOf(), reason: '' })
   asked.value = { change, member }
+  edit.open()
+  if (change === 'moveUp') form.office = 'member'
+  if (change === 'leave') form.left_on = dateOf()
 }
 async function store() {
   const { change, member } = asked.value!
   const { office, property_id, left_on, reason } = form
-  const changed = {
-    moveUp: { office: 'member' as const },
-    office: { office },
-    home: { property_id },
-    leave: { left_on },
-  }
+  const changed = { moveUp: { office }, office: { office }, home: { property_id }, leave: { left_on } }
   const params = { path: { id: props.estateId, body_id: props.body.id, member_id: member.id } }
   const body = { ...changed[change], reason }
-  await want(api.PATCH('/api/v1/staff/estates/{id}/bodies/{body_id}/members/{member_id}', { params, body }))
+  await want(edit.PATCH('/api/v1/staff/estates/{id}/bodies/{body_id}/members/{member_id}', { params, body }))
   emit('changed')
 }
 </script>
@@ -81,6 +88,7 @@ async function store() {
     v-if="asked"
     :title="`${CHANGES[asked.change]}：${asked.member.name}`"
     deed="保存"
+    :edit="edit"
     :keep="form"
     :keep-for="asked.member.id"
     :run="store"

@@ -1,48 +1,72 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { api, want } from '../api/client'
+import { computed, shallowRef } from 'vue'
+import { useAction } from '../api/action'
+import { api, want, type Schema } from '../api/client'
+import ConflictNote from '../drafts/ConflictNote.vue'
+import { useEdit, type RecordEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 
 // Floors proposed from room numbers. They enter the registry only when the clerk confirms them.
-const props = defineProps<{ homes: { property_id: string; label: string; proposed_floor?: number | null }[] }>()
+type Missing = { property_id: string; label: string; proposed_floor?: number | null }
+type FloorEdit = RecordEdit<Schema['StaffSheetBody'], { floor: string }>
+const props = defineProps<{ homes: Missing[] }>()
 const emit = defineEmits<{ stored: [] }>()
-const floors = ref<Record<string, string>>()
+const rows = shallowRef<{ label: string; edit: FloorEdit }[]>() // each home has its own version
+const noted = computed((): FloorEdit[] => {
+  const overtaken = (rows.value ?? []).map((row) => row.edit).filter((edit) => edit.overtaken)
+  const changed = overtaken.filter((edit) => edit.conflicts.length || edit.overtaken!.changes.length)
+  return changed.length ? changed : overtaken.slice(0, 1)
+})
+const floorOf = (home: Schema['StaffSheetBody']): string => String(home.floor ?? '')
 
-function propose() {
-  floors.value = Object.fromEntries(props.homes.map((h) => [h.property_id, String(h.proposed_floor ?? '')]))
+async function openRow({ property_id: id, label, proposed_floor }: Missing) {
+  const home = await want(api.GET('/api/v1/staff/properties/{id}', { params: { path: { id } } }))
+  const edit = useEdit(
+    () => home,
+    (stored) => ({ floor: floorOf(stored) }),
+    { labels: { floor: label + '的楼层' } },
+  )
+  edit.form.floor ||= String(proposed_floor ?? '')
+  return { label, edit }
 }
-async function store() {
-  const typed = floors.value!
-  try {
-    for (const { property_id: id } of props.homes.filter((h) => typed[h.property_id])) {
-      const body = { floor: Number(typed[id]), reason: '编制加装电梯方案时核对楼层' }
-      await want(api.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id } }, body }))
-    }
-  } finally {
-    emit('stored')
-  }
+const propose = useAction(async () => (rows.value = await Promise.all(props.homes.map(openRow))))
+
+async function storeFloor(edit: FloorEdit): Promise<void> {
+  if (!edit.form.floor || edit.form.floor === floorOf(edit.record)) return
+  const params = { path: { id: edit.record.id } }
+  const body = { floor: Number(edit.form.floor), reason: '编制加装电梯方案时核对楼层' }
+  edit.record = await want(edit.PATCH('/api/v1/staff/properties/{id}', { params, body }))
+}
+
+/** Tries every home, so that one press finds all conflicts. */
+async function store(): Promise<void> {
+  const failures: unknown[] = []
+  for (const { edit } of rows.value!) await storeFloor(edit).catch((failure) => failures.push(failure))
+  if (failures.length) throw failures[0]
+}
+
+function close(): void {
+  rows.value = undefined
+  emit('stored')
 }
 </script>
 
 <template>
   <span v-if="homes.length" class="amber">
     {{ homes.length }} 户楼层待核对
-    <button type="button" class="link" @click="propose">按房号补全楼层</button>
+    <button type="button" class="link" @click="propose.run()">按房号补全楼层</button>
+    <span v-if="propose.refused.value" class="late" role="alert">{{ propose.refused.value.message }}</span>
   </span>
   <Teleport to="body">
-    <FormDialog v-if="floors" title="核对楼层" deed="确认并写入名册" :run="store" @close="floors = undefined">
+    <FormDialog v-if="rows" title="核对楼层" deed="确认并写入名册" :run="store" @close="close">
       <p class="w">以下楼层按房号推测，请逐户核对：单元入口所在的一层为 1 层。留空的不写入。</p>
       <div class="w rooms">
-        <label v-for="home in homes" :key="home.property_id">
-          {{ home.label }}
-          <input
-            v-model.trim="floors[home.property_id]"
-            pattern="-?\d{1,3}"
-            title="整数，入口以下写负数"
-            placeholder="请填写"
-          />
+        <label v-for="{ label, edit } in rows" :key="edit.record.id">
+          {{ label }}
+          <input v-model.trim="edit.form.floor" pattern="-?\d{1,3}" title="整数，入口以下写负数" placeholder="请填写" />
         </label>
       </div>
+      <ConflictNote v-for="edit in noted" :key="edit.record.id" :edit="edit" />
     </FormDialog>
   </Teleport>
 </template>

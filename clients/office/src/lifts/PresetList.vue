@@ -1,35 +1,40 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
+import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import DeedButton from '../parts/DeedButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { CODES } from '../words'
 import FloorTable from './FloorTable.vue'
-import { copyOf, type Sharing } from './terms'
+import type { Sharing } from './terms'
 
 // The street's tables of coefficients, from which a variant may begin.
 type Preset = Schema['StaffPresetBody']
 const MODES = ['coefficient', 'coefficient_area', 'floor_then_area', 'percent_by_floor'] as const
 const presets = useQuery(() => want(api.GET('/api/v1/staff/lift-presets')))
-const editing = ref<{ id?: string }>()
-const form = reactive({ name: '', source: '', sharing: { mode: 'coefficient' } as Sharing })
+const isOpen = ref(false)
+const edit = useEdit(
+  () => undefined as Partial<Preset> | undefined,
+  ({ name = '', source = '', sharing }) => ({ name, source, sharing: (sharing ?? { mode: 'coefficient' }) as Sharing }),
+  { values: { sharing: (sharing: Sharing): string => `${CODES.share_mode[sharing.mode]}：${describe(sharing)}` } },
+)
+const { form } = edit
 const height = ref(7)
 const floors = computed(() => Array.from({ length: Math.min(height.value || 0, 60) }, (_, i) => i + 1))
 const tableOf = ({ mode, coefficients, percent_bp }: Sharing) =>
   ((mode === 'percent_by_floor' ? percent_bp : coefficients) ?? {}) as Record<string, number>
 
-function edit(preset?: Preset) {
-  const sharing = copyOf<Sharing>(preset?.sharing ?? { mode: 'coefficient' })
-  Object.assign(form, { name: preset?.name ?? '', source: preset?.source ?? '', sharing })
-  height.value = preset ? Math.max(1, ...Object.keys(tableOf(sharing)).map(Number)) : 7
-  editing.value = { id: preset?.id }
+function open(preset?: Preset): void {
+  edit.open(preset ?? {})
+  height.value = preset ? Math.max(1, ...Object.keys(tableOf(form.sharing)).map(Number)) : 7
+  isOpen.value = true
 }
 async function store() {
-  const { id } = editing.value!
-  if (id) await want(api.PUT('/api/v1/staff/lift-presets/{id}', { params: { path: { id } }, body: form }))
+  const { id } = edit.record
+  if (id) await want(edit.PUT('/api/v1/staff/lift-presets/{id}', { params: { path: { id } }, body: form }))
   else await want(api.POST('/api/v1/staff/lift-presets', { body: form }))
   await presets.refresh()
 }
@@ -47,7 +52,7 @@ const typed = { form, height }
 <template>
   <PageHead title="常用系数表" lead="编制方案时可以套用。修改或删除不影响已有的方案。">
     <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink></template>
-    <button class="go" @click="edit()">新增系数表</button>
+    <button class="go" @click="open()">新增系数表</button>
   </PageHead>
   <section class="card">
     <LoadState :data="presets.data.value" :failed="presets.failed.value" @again="presets.refresh">
@@ -68,7 +73,7 @@ const typed = { form, height }
             </td>
             <td class="soft">{{ p.source }}</td>
             <td class="n row-actions">
-              <button class="link" :aria-label="'修改：' + p.name" @click="edit(p)">修改</button>
+              <button class="link" :aria-label="'修改：' + p.name" @click="open(p)">修改</button>
               <DeedButton
                 class="link"
                 words="删除"
@@ -85,13 +90,14 @@ const typed = { form, height }
     </LoadState>
   </section>
   <FormDialog
-    v-if="editing"
+    v-if="isOpen"
     title="常用系数表"
     deed="保存"
+    :edit="edit"
     :keep="typed"
-    :keep-for="editing.id"
+    :keep-for="edit.record.id"
     :run="store"
-    @close="editing = undefined"
+    @close="isOpen = false"
   >
     <label class="w">名称<input v-model="form.name" required maxlength="100" /></label>
     <label>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { api, want } from '../api/client'
+import { useQuery } from '../api/query'
+import { writeTo } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import { count } from '../words'
 
@@ -10,13 +12,17 @@ defineEmits<{ close: [] }>()
 const SOURCES = { registry: '不动产登记（房产证）', survey: '测绘机构实测', contract: '买卖合同' }
 const HOMES_AT_ONCE = 5000
 const source = ref<keyof typeof SOURCES>()
+const params = { path: { id: props.estate } }
+const way = useQuery(() => want(api.GET('/api/v1/staff/estates/{id}/way', { params }))) // for the estate's version
 
 async function save(): Promise<void> {
-  const params = { path: { id: props.estate } }
+  if (!way.data.value) await way.refresh()
+  if (!way.data.value) throw way.failed.value
+  const estate = writeTo(way.data.value)
   for (let i = 0; i < props.homes.length; i += HOMES_AT_ONCE) {
     const homes = props.homes.slice(i, i + HOMES_AT_ONCE)
     const body = { area_source: source.value, property_ids: homes, reason: '发布表决前注明面积来源' }
-    await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body }))
+    await want(estate.PATCH('/api/v1/staff/estates/{id}', { params, body }))
   }
   await props.recheck()
 }

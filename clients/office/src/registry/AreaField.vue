@@ -2,6 +2,8 @@
 import { computed, nextTick, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
+import { asRefusal, Refusal } from '../api/refusal'
+import { writeNew } from '../drafts/useEdit'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { area } from '../words'
 
@@ -15,12 +17,25 @@ const typedArea = computed(() => Number(typed.value.replace(/[㎡,，\s]/g, ''))
 const USUAL_MOST = 300 // ㎡; above it a forgotten decimal point is likelier than such a home
 const doubted = ref(false)
 
+const params = { path: { id: props.home.id } }
+let seenVersion = props.home.version // a row of a list has no ETag
+
+/** Says what a colleague has stored meanwhile. The next save is made on her version. */
+async function explainConflict(failure: unknown): Promise<never> {
+  if (asRefusal(failure).status !== 409) throw failure
+  const { version, area_m2 } = await want(api.GET('/api/v1/staff/properties/{id}', { params }))
+  if (version === seenVersion) throw failure
+  seenVersion = version
+  const change = area_m2 ? `填了 ${area(area_m2)} ㎡。要改用您填的` : '改了这一户的其他内容。您填的还在'
+  throw new Refusal(409, '', `同事刚才${change}，请再按一次保存。`)
+}
+
 const save = useAction(async () => {
   const body = {
-    area_m2: typedArea.value, area_source: 'registry' as const, version: props.home.version,
+    area_m2: typedArea.value, area_source: 'registry' as const, version: seenVersion,
     reason: '照不动产权证补面积',
   }
-  const home = await want(api.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id: props.home.id } }, body }))
+  const home = await want(writeNew.PATCH('/api/v1/staff/properties/{id}', { params, body })).catch(explainConflict)
   const fields = Array.from(document.querySelectorAll<HTMLInputElement>('input[data-area]'))
   fields[fields.indexOf(field.value!) + 1]?.focus()
   stored.value = home.area_m2 ?? undefined

@@ -9,6 +9,7 @@ const props = defineProps<{ present: string }>()
 const code = defineModel<string>({ required: true })
 const { data, failed, refresh } = useQuery(loadAreas)
 const areas = computed(() => data.value?.filter((area) => area.type === 'community' || area.code === props.present))
+defineExpose({ nameArea: (of: string): string | undefined => data.value?.find((area) => area.code === of)?.name })
 </script>
 
 <template>

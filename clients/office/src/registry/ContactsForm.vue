@@ -1,38 +1,73 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { computed, watch } from 'vue'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import { CODES } from '../words'
 
 const props = defineProps<{ page: Schema['StaffHomePage']; refresh: () => Promise<unknown> }>()
 defineEmits<{ close: [] }>()
-const { id, version, other_phones_masked: otherPhones } = props.page.home
-const occupancy = ref(props.page.home.occupancy ?? ('' as const))
-const owners = reactive(props.page.contacts.map((owner) => ({ ...owner, address: '', removed: false })))
-const phones = reactive({ add_other_phones: '', remove_other_phones: [] as number[] })
+const edit = useEdit(
+  () => props.page,
+  ({ home, contacts }) => ({
+    occupancy: home.occupancy ?? ('' as const),
+    people: contacts.map(({ owner_id, name_masked, address_masked }) => ({
+      id: owner_id,
+      label: name_masked,
+      address_masked,
+      address: '',
+      removed: false,
+    })),
+    add_other_phones: '',
+    remove_other_phones: [] as number[],
+  }),
+  {
+    labels: {
+      occupancy: '居住情况',
+      people: '产权人',
+      label: '姓名',
+      address_masked: '通讯地址',
+      address: '新的通讯地址',
+      removed: '删除地址',
+      add_other_phones: '添加的电话',
+      remove_other_phones: '删除的电话',
+    },
+    others: ({ home }) => ({ 本户其他电话: home.other_phones_masked }),
+  },
+)
+const { form } = edit
+const otherPhones = computed((): string[] => edit.record.home.other_phones_masked ?? [])
 
-async function save() {
-  const addresses = owners
+// Numbers are removed by their position, which a colleague's change may have moved.
+watch(otherPhones, (now, before) => {
+  const moved = form.remove_other_phones.map((i) => (now[i] === before[i] ? i : now.indexOf(before[i]!)))
+  form.remove_other_phones = moved.filter((i) => i >= 0)
+})
+
+async function save(): Promise<void> {
+  const { people, ...fields } = form
+  const addresses = people
     .filter((owner) => owner.address || owner.removed)
-    .map((owner) => ({ owner_id: owner.owner_id, address: owner.removed ? '' : owner.address }))
-  const body = { occupancy: occupancy.value, addresses, ...phones, version }
-  await want(api.PATCH('/api/v1/staff/properties/{id}/contacts', { params: { path: { id } }, body }))
+    .map((owner) => ({ owner_id: owner.id, address: owner.removed ? '' : owner.address }))
+  const { id, version } = edit.record.home
+  const body = { ...fields, addresses, version }
+  await want(edit.PATCH('/api/v1/staff/properties/{id}/contacts', { params: { path: { id } }, body }))
   await props.refresh()
 }
 </script>
 
 <template>
-  <FormDialog :title="'居住与联系 ' + page.home.label" deed="保存" :run="save" @close="$emit('close')">
+  <FormDialog :title="'居住与联系 ' + page.home.label" deed="保存" :edit="edit" :run="save" @close="$emit('close')">
     <label class="w">
       居住情况
-      <select v-model="occupancy">
+      <select v-model="form.occupancy">
         <option value="">不明</option>
         <option v-for="(words, code) in CODES.occupancy" :key="code" :value="code">{{ words }}</option>
       </select>
     </label>
-    <div v-for="owner in owners" :key="owner.owner_id" class="w">
+    <div v-for="owner in form.people" :key="owner.id" class="w">
       <label>
-        {{ owner.name_masked }}的通讯地址
+        {{ owner.label }}的通讯地址
         <input
           v-model.trim="owner.address"
           maxlength="200"
@@ -48,10 +83,10 @@ async function save() {
     <div class="w">
       <label>
         添加本户其他电话
-        <input v-model.trim="phones.add_other_phones" autocomplete="off" placeholder="几个号码用顿号分开" />
+        <input v-model.trim="form.add_other_phones" autocomplete="off" placeholder="几个号码用顿号分开" />
       </label>
       <label v-for="(phone, i) in otherPhones" :key="i" class="remove">
-        <input v-model="phones.remove_other_phones" type="checkbox" :value="i" />删除 {{ phone }}
+        <input v-model="form.remove_other_phones" type="checkbox" :value="i" />删除 {{ phone }}
       </label>
     </div>
   </FormDialog>

@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, reactive, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { computed, reactive, ref, watchEffect } from 'vue'
+import { want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
+import { useEdit } from '../drafts/useEdit'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { loadCompletion } from '../projects/completion'
@@ -16,73 +17,87 @@ const props = defineProps<{ estate: Schema['StaffCandidateBody'] }>()
 defineEmits<{ close: [] }>()
 const params = { path: { id: props.estate.estate_id } }
 
-const conditions = props.estate.conditions!.filter((condition) => condition.aspect !== 'built_before')
-const rows = reactive(conditions.map(({ answer, words = '' }) => ({ answer, words })))
-const files = reactive(conditions.map((): File[] => []))
-const year = ref<number | ''>(props.estate.built_year ?? '')
-const storedYear = ref(year.value)
-const basis = ref('')
+const ANSWERS = { yes: '是', no: '不是', unknown: '未排查' }
+const listConditions = (estate: Schema['StaffCandidateBody']) =>
+  estate.conditions!.filter((condition) => condition.aspect !== 'built_before')
+const edit = useEdit(
+  () => props.estate,
+  (estate) => ({
+    year: estate.built_year ?? ('' as const),
+    basis: '',
+    rows: listConditions(estate).map(({ aspect, name, answer, words = '' }) => ({ id: aspect, name, answer, words })),
+  }),
+  { labels: { year: '建成年份', basis: '排查依据', words: '具体情况' }, values: { answer: ANSWERS } },
+)
+const { form } = edit
+const { rows } = form
+const conditions = computed(() => listConditions(edit.record))
+const files = reactive(rows.map((): File[] => []))
+const storedYear = ref<number | ''>('') // the year is a write of its own, and may be stored before the findings are
+watchEffect(() => (storedYear.value = edit.record.built_year ?? ''))
 
 const completion = useQuery(async () => (props.estate.project ? loadCompletion(props.estate.estate_id) : undefined))
 
-const ANSWERS = { yes: '是', no: '不是', unknown: '未排查' }
-const favourable = (i: number) => (conditions[i]!.excludes ? 'no' : 'yes')
+const favourable = (i: number) => (conditions.value[i]!.excludes ? 'no' : 'yes')
 const isAgainst = (i: number): boolean => rows[i]!.answer !== 'unknown' && rows[i]!.answer !== favourable(i)
 const unanswered = computed((): number[] => [...rows.keys()].filter((i) => rows[i]!.answer === 'unknown'))
-const isTooNew = computed((): boolean => Number(year.value) > props.estate.built_until)
+const isTooNew = computed((): boolean => Number(form.year) > props.estate.built_until)
 const isAllMet = computed((): boolean => !isTooNew.value && rows.every((row, i) => row.answer === favourable(i)))
 function answerRest(): void {
   for (const i of unanswered.value) rows[i]!.answer = favourable(i)
 }
 
 const changed = computed((): number[] =>
-  [...conditions.keys()].filter((i) => {
-    const { answer, words = '' } = conditions[i]!
+  [...conditions.value.keys()].filter((i) => {
+    const { answer, words = '' } = conditions.value[i]!
     return rows[i]!.answer !== answer || rows[i]!.words !== words || files[i]!.length > 0
   }),
 )
 
 /** A row's own words; the form's basis where it has none, or only those of its former answer. */
 function wordsOf(i: number): string {
-  const isOutdated = rows[i]!.answer !== conditions[i]!.answer && rows[i]!.words === conditions[i]!.words
-  return (!isOutdated && rows[i]!.words.trim()) || basis.value.trim()
+  const isOutdated = rows[i]!.answer !== conditions.value[i]!.answer && rows[i]!.words === conditions.value[i]!.words
+  return (!isOutdated && rows[i]!.words.trim()) || form.basis.trim()
 }
-const isFirstTime = conditions.every((condition) => !condition.found_at)
+const isFirstTime = computed((): boolean => conditions.value.every((condition) => !condition.found_at))
 const needsBasis = computed(
-  () => isFirstTime || year.value !== storedYear.value || changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
+  () =>
+    isFirstTime.value ||
+    form.year !== storedYear.value ||
+    changed.value.some((i) => rows[i]!.answer !== 'unknown' && !wordsOf(i)),
 )
 
 /** The server stores nothing of a condition that is 未排查. */
 function wouldBeLost(i: number): boolean {
   const { answer, words } = rows[i]!
-  return answer === 'unknown' && (files[i]!.length > 0 || (words !== '' && words !== conditions[i]!.words))
+  return answer === 'unknown' && (files[i]!.length > 0 || (words !== '' && words !== conditions.value[i]!.words))
 }
 
 async function store(): Promise<void> {
-  const lost = conditions.find((_, i) => wouldBeLost(i))
+  const lost = conditions.value.find((_, i) => wouldBeLost(i))
   if (lost) throw new Refusal(422, 'invalid', `“${lost.name}”写了说明或传了照片，请选择“是”或“不是”。`)
-  if (year.value !== '' && year.value !== storedYear.value) {
-    await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { built_year: year.value, reason: basis.value } }))
-    storedYear.value = year.value
+  if (form.year !== '' && form.year !== storedYear.value) {
+    const body = { built_year: form.year, reason: form.basis }
+    await want(edit.PATCH('/api/v1/staff/estates/{id}', { params, body }))
+    storedYear.value = body.built_year
   }
   const findings: Finding[] = []
   for (const i of changed.value) {
-    const { aspect, file_ids: stored } = conditions[i]!
+    const { aspect, file_ids: stored } = conditions.value[i]!
     const file_ids = [...stored, ...(await uploadFiles(files[i]!))]
     findings.push({ aspect: aspect as Finding['aspect'], answer: rows[i]!.answer, words: wordsOf(i), file_ids })
   }
-  if (findings.length) await want(api.PUT('/api/v1/staff/estates/{id}/findings', { params, body: { findings } }))
+  if (findings.length) await want(edit.PUT('/api/v1/staff/estates/{id}/findings', { params, body: { findings } }))
 }
 const pathOf = (aspect: string, file: string): string =>
   `/api/v1/staff/estates/${props.estate.estate_id}/findings/${aspect}/files/${file}`
-const typed = { rows, year, basis }
 </script>
 
 <template>
-  <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :keep="typed" :run="store" :completion="completion.data.value" :supplies="isAllMet ? ['eligibility'] : []" @close="$emit('close')">
-    <label>建成年份<input v-model.number="year" type="number" min="1800" max="2100" required /></label>
-    <label>排查依据<input v-model="basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
-    <p v-if="isTooNew" class="told late w" role="status">{{ year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。县级可以先行通过，或者放宽年份。</p>
+  <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :edit="edit" :keep="form" :run="store" :completion="completion.data.value" :supplies="isAllMet ? ['eligibility'] : []" @close="$emit('close')">
+    <label>建成年份<input v-model.number="form.year" type="number" min="1800" max="2100" required /></label>
+    <label>排查依据<input v-model="form.basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
+    <p v-if="isTooNew" class="told late w" role="status">{{ form.year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。县级可以先行通过，或者放宽年份。</p>
     <p v-if="unanswered.length" class="w">
       <button type="button" @click="answerRest">{{ unanswered.length < rows.length ? '其余各项' : '各项' }}都符合改造条件</button>
       <small class="soft"> 条件选“是”，排除情形选“不是”，可再逐项改。</small>

@@ -5,6 +5,7 @@ import { uploadFiles } from '../api/files'
 import { useQuery } from '../api/query'
 import NameFields from '../committees/NameFields.vue'
 import { listNames, type NamesByRole } from '../committees/names'
+import { useEdit } from '../drafts/useEdit'
 import OutsideButton from '../outside/OutsideButton.vue'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
@@ -29,15 +30,45 @@ const BODIES = CODES.body_kind as Record<'committee' | 'group', string>
 const asked = ref<'' | 'management' | 'body'>('')
 const files = ref<File[]>([])
 const bodyFiles = ref<File[]>([])
-const terms = reactive({ mode: '' as keyof typeof MODES, begins_on: dateOf(), ends_on: '', text: '' })
-const own = reactive({ from_residents_fen: 0, from_common_fen: 0 }) // in a year
-const hired = reactive({ company: '', fee_area_fen: 0 })
+const edit = useEdit(
+  () => kept.data.value,
+  ({ management }) => termsOf(management ?? {}),
+  {
+    labels: {
+      begins_on: '起始日期',
+      ends_on: '到期日',
+      text: '说明',
+      company: '物业公司或单位',
+      fee_area_fen: '物业费',
+      from_residents_fen: '居民一年共交',
+      from_common_fen: '公共收益一年',
+    },
+    values: { mode: MODES },
+  },
+)
+const terms = edit.form
 const body = reactive({ kind: '' as keyof typeof BODIES, name: '', members: '' as number | '', set_up_on: '', term_ends_on: '' })
 const names = ref<NamesByRole>({})
 
-function ask(form: 'management' | 'body') {
-  if (chosen.value) terms.mode = chosen.value.mode
-  if (chosen.value?.company) hired.company = chosen.value.company
+function termsOf(stored: Partial<Schema['StaffManagementBody']>) {
+  return {
+    mode: stored.mode ?? ('' as keyof typeof MODES),
+    begins_on: stored.begins_on ?? '',
+    ends_on: stored.ends_on ?? '',
+    text: stored.text ?? '',
+    company: stored.company ?? '',
+    fee_area_fen: stored.fee_area_fen ?? 0,
+    from_residents_fen: stored.from_residents_fen ?? 0,
+    from_common_fen: stored.from_common_fen ?? 0,
+  }
+}
+
+async function ask(form: 'management' | 'body'): Promise<void> {
+  if (!kept.data.value) await kept.refresh()
+  if (!kept.data.value) return // the card says why
+  edit.open()
+  // A registration replaces the stored one, so it does not begin from it.
+  Object.assign(terms, termsOf({ mode: chosen.value?.mode, company: chosen.value?.company, begins_on: dateOf() }))
   files.value = []
   bodyFiles.value = []
   names.value = {}
@@ -46,7 +77,7 @@ function ask(form: 'management' | 'body') {
 defineExpose({ ask })
 onAskedForm(['management'], async () => {
   await kept.refresh() // the form begins from what the owners have chosen
-  ask('management')
+  await ask('management')
 })
 
 // Residents who manage the estate themselves need a body on record. The form then asks for it too.
@@ -57,8 +88,11 @@ const isShown = computed(() => props.isAccepted || !!kept.failed.value || (!!kep
 const completion = useQuery(async () => (asked.value ? loadCompletion(props.id) : undefined))
 async function settle() {
   if (needsBody.value) await addBody()
-  const money = terms.mode === 'company' ? hired : { ...own, company: terms.mode === 'employer' ? hired.company : undefined }
-  await want(api.PUT('/api/v1/staff/estates/{id}/management', { params, body: { ...terms, ends_on: terms.ends_on || undefined, ...money, file_ids: await uploadFiles(files.value) } }))
+  const { company, fee_area_fen, from_residents_fen, from_common_fen, ...common } = terms
+  const own = { from_residents_fen, from_common_fen, company: terms.mode === 'employer' ? company : undefined }
+  const money = terms.mode === 'company' ? { company, fee_area_fen } : own
+  const entry = { ...common, ends_on: terms.ends_on || undefined, ...money, file_ids: await uploadFiles(files.value) }
+  await want(edit.PUT('/api/v1/staff/estates/{id}/management', { params, body: entry }))
   await kept.refresh()
 }
 const ending = reactive({ on: dateOf(), reason: '' })
@@ -71,7 +105,7 @@ async function addBody() {
   await want(api.POST('/api/v1/staff/estates/{id}/bodies', { params, body: { ...body, members: Number(body.members), term_ends_on: body.term_ends_on || undefined, people, file_ids: await uploadFiles(bodyFiles.value) } }))
   await kept.refresh()
 }
-const typed = { terms, own, hired, body, names }
+const typed = { terms, body, names }
 </script>
 
 <template>
@@ -97,18 +131,18 @@ const typed = { terms, own, hired, body, names }
     </LoadState>
     <p v-if="!isEmpty" class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
   </section>
-  <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
+  <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :edit="asked === 'management' ? edit : undefined" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
     <template v-if="asked === 'management'">
       <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
       <DateField v-model="terms.begins_on" label="起始日期" required />
       <template v-if="terms.mode && terms.mode !== 'company'">
-        <label v-if="terms.mode === 'employer'" class="w">单位名称<input v-model="hired.company" required maxlength="100" /></label>
-        <YuanField v-model="own.from_residents_fen" label="居民一年共交（选填）" />
-        <YuanField v-model="own.from_common_fen" label="公共收益一年（选填）" />
+        <label v-if="terms.mode === 'employer'" class="w">单位名称<input v-model="terms.company" required maxlength="100" /></label>
+        <YuanField v-model="terms.from_residents_fen" label="居民一年共交（选填）" />
+        <YuanField v-model="terms.from_common_fen" label="公共收益一年（选填）" />
       </template>
       <template v-else-if="terms.mode">
-        <label>物业公司<input v-model="hired.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
-        <YuanField v-model="hired.fee_area_fen" label="物业费，每平方米每月（选填）" />
+        <label>物业公司<input v-model="terms.company" :readonly="!!chosen?.company" required maxlength="100" /></label>
+        <YuanField v-model="terms.fee_area_fen" label="物业费，每平方米每月（选填）" />
         <div v-if="!chosen" class="w soft">选聘物业须先经业主表决。以前表决过的，先登记那次表决：<OutsideButton class="link" :owner="newEstateOwner(id, name)" kind="manager" /></div>
       </template>
       <details class="w">

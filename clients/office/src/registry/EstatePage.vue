@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { computed, reactive, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, writeCount, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import CorrectButton from '../corrections/CorrectButton.vue'
+import { useEdit } from '../drafts/useEdit'
 import EndingList from '../endings/EndingList.vue'
 import OfferList from '../funds/OfferList.vue'
 import OutsideButton from '../outside/OutsideButton.vue'
@@ -63,9 +64,19 @@ onAskedForm(['open_project', 'finished'], (form) => (asked.value = form))
 
 const management = ref<InstanceType<typeof EstateManagement>>()
 const corrections = ref(0) // the card with papers loads again after each
-const form = reactive({ built_year: '' as number | '', accepted_on: '', reason: '' })
-const fillDates = () => Object.assign(form, { built_year: e.value!.built_year ?? '', accepted_on: e.value!.accepted_on })
-const storeDates = () => want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { ...form, built_year: form.built_year || undefined } }))
+const edit = useEdit(
+  () => e.value,
+  ({ built_year, accepted_on }) => ({ built_year: built_year ?? ('' as const), accepted_on, reason: '' }),
+  {
+    labels: { built_year: '建成年份', accepted_on: '改造验收日期', reason: '修改依据' },
+    others: ({ name, community }) => ({ 小区名称: name, 所属社区: community }),
+  },
+)
+const { form } = edit
+async function storeDates(): Promise<void> {
+  const body = { ...form, built_year: form.built_year || undefined }
+  await want(edit.PATCH('/api/v1/staff/estates/{id}', { params, body }))
+}
 
 const NEW_THINGS = {
   公告: `/notices/new?estate=${props.id}`,
@@ -108,7 +119,7 @@ const NEW_THINGS = {
             <button @click="management?.ask('body')">登记业委会、自治小组</button>
             <RouterLink class="button" :to="`/estates/${id}/committee`">业委会筹建和名单</RouterLink>
           </template>
-          <FormButton words="修改年份" :title="e.name" :run="storeDates" @open="fillDates">
+          <FormButton words="修改年份" :title="e.name" :edit="edit" :run="storeDates">
             <label>建成年份<input v-model.number="form.built_year" type="number" min="1800" max="2100" :required="!!e.built_year" /></label>
             <DateField v-model="form.accepted_on" label="改造验收日期" />
             <label class="w">修改依据<input v-model="form.reason" required maxlength="200" placeholder="例如：房屋档案" /></label>

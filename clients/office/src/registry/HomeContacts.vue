@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { ref } from 'vue'
 import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { writeTo } from '../drafts/useEdit'
 import ActionNote from '../parts/ActionNote.vue'
 import { CODES } from '../words'
 import ContactsForm from './ContactsForm.vue'
@@ -13,7 +14,8 @@ const editing = ref(false)
 const mark = useAction(async (owner_id: string, position: number, marks: { wrong?: boolean; no_sms?: boolean }) => {
   const { id, version } = props.page.home
   const body = { owner_id, position, version, ...marks }
-  await want(api.PATCH('/api/v1/staff/properties/{id}/number-marks', { params: { path: { id } }, body }))
+  const params = { path: { id } }
+  await want(writeTo(props.page).PATCH('/api/v1/staff/properties/{id}/number-marks', { params, body }))
   await props.refresh()
 })
 </script>

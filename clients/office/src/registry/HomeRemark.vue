@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import OwnerDeath from './OwnerDeath.vue'
 
@@ -9,15 +10,22 @@ const props = defineProps<{ page: Schema['StaffHomePage']; refresh: () => Promis
 defineEmits<{ transfer: [] }>()
 const home = computed(() => props.page.home)
 const living = computed(() => home.value.owners.filter((o) => o.kind !== 'organisation' && !props.page.deaths?.[o.id]))
-const edited = ref<{ note: string; version: number }>()
+const isOpen = ref(false)
+const edit = useEdit(
+  () => home.value,
+  ({ note_masked }) => ({ note: note_masked ?? '' }),
+)
+const { form } = edit
 
-function edit(): void {
-  edited.value = { note: home.value.note_masked ?? '', version: home.value.version }
+function open(): void {
+  edit.open()
+  isOpen.value = true
 }
 
 async function save(): Promise<void> {
-  const body = { ...edited.value, reason: '修改备注' }
-  await want(api.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id: home.value.id } }, body }))
+  const { id, version } = edit.record
+  const body = { ...form, version, reason: '修改备注' }
+  await want(edit.PATCH('/api/v1/staff/properties/{id}', { params: { path: { id } }, body }))
   await props.refresh()
 }
 </script>
@@ -27,7 +35,7 @@ async function save(): Promise<void> {
     <h2>备注</h2>
     <p class="remark">
       <span :class="{ soft: !home.note_masked }">{{ home.note_masked || '没有备注' }}</span>
-      <button v-if="!home.retired_at" class="link" @click="edit">修改备注</button>
+      <button v-if="!home.retired_at" class="link" @click="open">修改备注</button>
     </p>
     <div v-if="page.note_hints?.includes('death')" class="told pending">
       备注提到去世，尚未登记或尚未复核，打印时仍印其姓名。
@@ -40,8 +48,15 @@ async function save(): Promise<void> {
       <button class="link" @click="$emit('transfer')">登记过户</button>
     </div>
     <p v-if="page.note_hints" class="hint">请先核实。不属实或者说的不是现在的产权人的，修改备注即可消除提醒。</p>
-    <FormDialog v-if="edited" :title="'修改备注 ' + home.label" deed="保存" :run="save" @close="edited = undefined">
-      <label class="w">备注<textarea v-model="edited.note" rows="4" /></label>
+    <FormDialog
+      v-if="isOpen"
+      :title="'修改备注 ' + home.label"
+      deed="保存"
+      :edit="edit"
+      :run="save"
+      @close="isOpen = false"
+    >
+      <label class="w">备注<textarea v-model="form.note" rows="4" /></label>
       <p class="hint w">带 * 的号码保持原样，保存后仍是原来的完整号码；要换号码，请删去后填写完整的新号码。</p>
     </FormDialog>
   </section>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
-import { computed, ref, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import { api, want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import EndingButton from '../endings/EndingButton.vue'
 import type { EndingFields, Preview } from '../endings/endings'
 import PageTurner from '../parts/PageTurner.vue'
@@ -22,15 +23,31 @@ watch(
   () => (page.value = 1),
 )
 
+const previewed = shallowRef<Schema['RegistryEstate']>()
+const edit = useEdit(
+  () => previewed.value,
+  () => ({}),
+  { others: ({ name, community }) => ({ 小区名称: name, 所属社区: community }) },
+)
+
+/** The report has no version of the estate. The clerk confirms the one that her preview has shown. */
+async function renameEstate({ place_id, name, area_code }: Offer, reason: string, dry_run: boolean): Promise<Preview> {
+  const path = { id: place_id }
+  if (dry_run) {
+    previewed.value = (await want(api.GET('/api/v1/staff/estates/{id}/page', { params: { path } }))).estate
+    edit.open()
+  }
+  const params = { path, query: { dry_run } }
+  const answer = await want(edit.PATCH('/api/v1/staff/estates/{id}', { params, body: { name, area_code, reason } }))
+  return answer.ending ?? {}
+}
+
 async function request(offer: Offer, reason: string, dry_run: boolean): Promise<Preview> {
   const params = { path: { id: offer.place_id }, query: { dry_run } }
-  const { name, area_code, building = '', unit = '', room = '' } = offer
+  const { building = '', unit = '', room = '' } = offer
   switch (offer.place_type) {
     case 'estate':
-      return (
-        (await want(api.PATCH('/api/v1/staff/estates/{id}', { params, body: { name, area_code, reason } }))).ending ??
-        {}
-      )
+      return renameEstate(offer, reason, dry_run)
     case 'building':
       return want(api.POST('/api/v1/staff/buildings/{id}/renumber', { params, body: { label: building, reason } }))
     case 'unit':
@@ -58,6 +75,7 @@ async function rename(offer: Offer, { reason }: EndingFields, dryRun: boolean): 
       <EndingButton
         v-else-if="offer"
         :words="offer.area_code ? '划转原小区' : WORDS[offer.place_type]"
+        :edit="edit"
         :send="(fields, dryRun) => rename(offer, fields, dryRun)"
         @done="$emit('renamed')"
       >

@@ -12,11 +12,11 @@ function remove(row: OwnerRow) {
 
 <template>
   <fieldset v-for="(owner, i) in owners" :key="i" class="w">
-    <legend>{{ owner.id ? '产权人 ' + owner.masked : '新产权人' }}</legend>
+    <legend>{{ owner.id ? '产权人 ' + owner.label : '新产权人' }}</legend>
     <template v-if="owner.removed">
       <p>保存后不再是产权人。</p>
       <p class="n">
-        <button type="button" class="link" :aria-label="'保留 ' + owner.masked" @click="owner.removed = false">
+        <button type="button" class="link" :aria-label="'保留 ' + owner.label" @click="owner.removed = false">
           保留
         </button>
       </p>
@@ -41,7 +41,7 @@ function remove(row: OwnerRow) {
       <label>证件号码<input v-model="owner.document" :placeholder="owner.id && '不修改则留空'" maxlength="64" /></label>
       <label>份额<input v-model="owner.share" placeholder="例如：1/2" maxlength="20" /></label>
       <p class="n remove">
-        <button type="button" class="link" :aria-label="'移除 ' + (owner.masked || '新产权人')" @click="remove(owner)">
+        <button type="button" class="link" :aria-label="'移除 ' + (owner.label || '新产权人')" @click="remove(owner)">
           移除
         </button>
       </p>

@@ -7,7 +7,7 @@ export const TRANSFER_CAUSES = { sale: '买卖', inheritance: '继承', gift: '�
 /** One owner in a form. What is stored is only known masked, so an empty field leaves it as it is. */
 export interface OwnerRow {
   id: string
-  masked: string
+  label: string // the stored name, masked
   name: string
   document: string
   document_kind: string
@@ -18,7 +18,7 @@ export interface OwnerRow {
 
 export const blankOwner = (): OwnerRow => ({
   id: '',
-  masked: '',
+  label: '',
   name: '',
   document: '',
   document_kind: '',
@@ -28,7 +28,7 @@ export const blankOwner = (): OwnerRow => ({
 })
 
 export const rowsOf = (home: Schema['StaffSheetBody']): OwnerRow[] =>
-  home.owners.map((o) => ({ ...blankOwner(), id: o.id, masked: o.name_masked, share: o.share }))
+  home.owners.map((o) => ({ ...blankOwner(), id: o.id, label: o.name_masked, share: o.share }))
 
 /** The owners as the server takes them. An emptied share is removed. */
 export const ownersOf = (rows: OwnerRow[]): Correction[] =>

@@ -2,6 +2,7 @@
 import { computed, ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit, writeNew } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
@@ -12,26 +13,71 @@ type Content = Schema['StaffSchemeContentBody']
 const catalogue = useQuery(() => want(api.GET('/api/v1/staff/scheme-catalogue')))
 const classes = computed(() => catalogue.data.value?.classes ?? [])
 const contents = computed(() => catalogue.data.value?.contents ?? [])
-const editedClass = ref<Class>()
-const editedContent = ref<Content>()
+const asked = ref<'' | 'class' | 'content'>('')
+const classEdit = useEdit(
+  () => undefined as Class | undefined,
+  ({ name, position, comes_last = false }) => ({ name, position, comes_last }),
+  { labels: { position: '排序号', comes_last: '应在安全问题解决后实施' } },
+)
+const contentEdit = useEdit(
+  () => undefined as Content | undefined,
+  (content) => ({
+    name: content.name,
+    unit: content.unit,
+    class: content.class,
+    position: content.position,
+    part: content.part,
+    safety: !!content.safety,
+    underground: !!content.underground,
+    retired: !!content.retired,
+  }),
+  {
+    labels: {
+      unit: '计量单位',
+      class: '类别',
+      position: '排序号',
+      part: '对应的政策内容',
+      safety: '涉及房屋安全',
+      underground: '地下工程',
+      retired: '停用',
+    },
+    values: {
+      class: (code: string): string => classes.value.find((group) => group.code === code)?.name ?? '其他类别',
+      part: (part: number): string => catalogue.data.value!.parts[part - 1]!,
+    },
+  },
+)
+const editedClass = classEdit.form
+const editedContent = contentEdit.form
 
 const newRow = (rows: { position: number }[]) => ({
   code: 'own_' + Date.now().toString(36),
   name: '',
   position: Math.max(0, ...rows.map((row) => row.position)) + 10,
 })
-function addContent() {
-  editedContent.value = { ...newRow(contents.value), class: classes.value[0]!.code, class_name: '', part: 1, unit: '' }
+function openClass(group: Class = newRow(classes.value)): void {
+  classEdit.open(group)
+  asked.value = 'class'
 }
-async function storeClass() {
-  const { code, ...body } = editedClass.value!
-  await want(api.PUT('/api/v1/staff/scheme-catalogue/classes/{code}', { params: { path: { code } }, body }))
+function openContent(content: Content): void {
+  contentEdit.open(content)
+  asked.value = 'content'
+}
+function addContent(): void {
+  openContent({ ...newRow(contents.value), class: classes.value[0]!.code, class_name: '', part: 1, unit: '' })
+}
+async function storeClass(): Promise<void> {
+  const { code, etag } = classEdit.record
+  const request = { params: { path: { code } }, body: editedClass }
+  if (etag) await want(classEdit.PUT('/api/v1/staff/scheme-catalogue/classes/{code}', request))
+  else await want(writeNew.PUT('/api/v1/staff/scheme-catalogue/classes/{code}', request))
   await catalogue.refresh()
 }
-async function storeContent() {
-  const { code, ...fields } = editedContent.value!
-  const body = { ...fields, class_name: undefined }
-  await want(api.PUT('/api/v1/staff/scheme-catalogue/contents/{code}', { params: { path: { code } }, body }))
+async function storeContent(): Promise<void> {
+  const { code, etag, categories } = contentEdit.record
+  const request = { params: { path: { code } }, body: { ...editedContent, categories } }
+  if (etag) await want(contentEdit.PUT('/api/v1/staff/scheme-catalogue/contents/{code}', request))
+  else await want(writeNew.PUT('/api/v1/staff/scheme-catalogue/contents/{code}', request))
   await catalogue.refresh()
 }
 </script>
@@ -39,7 +85,7 @@ async function storeContent() {
 <template>
   <PageHead title="改造内容目录" lead="编制方案时从目录中选择。已公布的方案不受修改影响。">
     <template #crumb><RouterLink to="/schemes">改造方案</RouterLink></template>
-    <button @click="editedClass = newRow(classes)">新增类别</button>
+    <button @click="openClass()">新增类别</button>
     <button class="go" :disabled="!classes.length" @click="addContent">新增内容</button>
   </PageHead>
   <LoadState :data="catalogue.data.value" :failed="catalogue.failed.value" @again="catalogue.refresh">
@@ -47,9 +93,7 @@ async function storeContent() {
       <h2>
         {{ group.name }}
         <small>
-          <button class="link" :aria-label="'修改类别：' + group.name" @click="editedClass = { ...group }">
-            修改类别
-          </button>
+          <button class="link" :aria-label="'修改类别：' + group.name" @click="openClass(group)">修改类别</button>
         </small>
       </h2>
       <table class="t tight">
@@ -58,14 +102,21 @@ async function storeContent() {
             <td>{{ c.name }} <span v-if="c.retired" class="tag none">已停用</span></td>
             <td class="n soft">{{ c.unit }}</td>
             <td class="n edit">
-              <button class="link" :aria-label="'修改：' + c.name" @click="editedContent = { ...c }">修改</button>
+              <button class="link" :aria-label="'修改：' + c.name" @click="openContent(c)">修改</button>
             </td>
           </tr>
         </tbody>
       </table>
     </section>
   </LoadState>
-  <FormDialog v-if="editedClass" title="改造类别" deed="保存" :run="storeClass" @close="editedClass = undefined">
+  <FormDialog
+    v-if="asked === 'class'"
+    title="改造类别"
+    deed="保存"
+    :edit="classEdit"
+    :run="storeClass"
+    @close="asked = ''"
+  >
     <label>名称<input v-model="editedClass.name" required maxlength="20" /></label>
     <label>排序号<input v-model.number="editedClass.position" type="number" min="0" required /></label>
     <p class="w ticks">
@@ -73,13 +124,14 @@ async function storeContent() {
     </p>
   </FormDialog>
   <FormDialog
-    v-if="editedContent"
+    v-if="asked === 'content'"
     title="改造内容"
     deed="保存"
+    :edit="contentEdit"
     :keep="editedContent"
-    :keep-for="editedContent.code"
+    :keep-for="contentEdit.record.etag && contentEdit.record.code"
     :run="storeContent"
-    @close="editedContent = undefined"
+    @close="asked = ''"
   >
     <label>名称<input v-model="editedContent.name" required maxlength="50" /></label>
     <label>计量单位<input v-model="editedContent.unit" required maxlength="10" /></label>

@@ -1,24 +1,29 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
+import { ref } from 'vue'
 import { loadAreas, type Area } from '../api/areas'
-import { api, want } from '../api/client'
+import { want } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 
 defineProps<{ mayEdit: boolean }>()
 const areas = useQuery(loadAreas)
 const chosen = ref<Area>()
-const contact = reactive({ telephone: '', address: '', hours: '' })
+const edit = useEdit(
+  () => chosen.value,
+  ({ telephone = '', address = '', hours = '' }) => ({ telephone, address, hours }),
+  { labels: { telephone: '电话', address: '地址', hours: '办公时间' }, others: ({ name }) => ({ name }) },
+)
+const contact = edit.form
 
-function open(area: Area) {
+function open(area: Area): void {
   chosen.value = area
-  contact.telephone = area.telephone ?? ''
-  contact.address = area.address ?? ''
-  contact.hours = area.hours ?? ''
+  edit.open()
 }
-async function store() {
-  await want(api.PUT('/api/v1/staff/areas/{code}/telephone', { params: { path: { code: chosen.value!.code } }, body: contact }))
+async function store(): Promise<void> {
+  const params = { path: { code: edit.record.code } }
+  await want(edit.PUT('/api/v1/staff/areas/{code}/telephone', { params, body: contact }))
   await areas.refresh()
 }
 </script>
@@ -37,7 +42,7 @@ async function store() {
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.name + '的电话、地址和办公时间'" deed="保存" :run="store" @close="chosen = undefined">
+    <FormDialog v-if="chosen" :title="chosen.name + '的电话、地址和办公时间'" deed="保存" :edit="edit" :run="store" @close="chosen = undefined">
       <label class="w">电话<input v-model.trim="contact.telephone" inputmode="tel" maxlength="40" /></label>
       <label class="w">地址（居民来核实身份的地方）<input v-model.trim="contact.address" maxlength="100" /></label>
       <label class="w">办公时间<input v-model.trim="contact.hours" maxlength="100" placeholder="如：工作日上午9点至下午5点" /></label>

@@ -1,19 +1,32 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import FormButton from '../parts/FormButton.vue'
 
 // What the county sets for all its streets.
 const props = defineProps<{ county: Schema['StaffCountyBody']; mayEdit: boolean }>()
 const emit = defineEmits<{ saved: [] }>()
-const form = reactive({ policy_title: '', policy_number: '', built_until: 0, hide_ranks: false })
+const edit = useEdit(
+  () => props.county,
+  ({ policy_title, policy_number, built_until, hide_ranks }) => ({
+    policy_title,
+    policy_number,
+    built_until,
+    hide_ranks,
+  }),
+  {
+    labels: {
+      policy_title: '政策文件名称',
+      policy_number: '发文字号',
+      built_until: '建成年份计至',
+      hide_ranks: '隐藏考核的名次和分数',
+    },
+  },
+)
+const { form } = edit
 
-function fill() {
-  const { policy_title, policy_number, built_until, hide_ranks } = props.county
-  Object.assign(form, { policy_title, policy_number, built_until, hide_ranks })
-}
-async function store() {
-  await want(api.PUT('/api/v1/staff/county', { body: form }))
+async function store(): Promise<void> {
+  await want(edit.PUT('/api/v1/staff/county', { body: form }))
   emit('saved')
 }
 </script>
@@ -40,7 +53,7 @@ async function store() {
       </tbody>
     </table>
     <p v-if="mayEdit" class="ends">
-      <FormButton words="修改县级设置" :keep="form" :run="store" @open="fill">
+      <FormButton words="修改县级设置" :keep="form" :edit="edit" :run="store">
         <label class="w">政策文件名称<input v-model="form.policy_title" required maxlength="100" /></label>
         <label>发文字号（选填）<input v-model="form.policy_number" maxlength="50" /></label>
         <label>

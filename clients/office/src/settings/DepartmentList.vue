@@ -1,12 +1,14 @@
 <script setup lang="ts">
-import { reactive, ref } from 'vue'
-import { api, want } from '../api/client'
+import { ref } from 'vue'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
+import { useEdit, writeNew } from '../drafts/useEdit'
 import DeedButton from '../parts/DeedButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 
+type Department = Pick<Schema['ComplaintsKnownDepartment'], 'code'> & Partial<Schema['ComplaintsDepartmentChange']>
 const props = defineProps<{ editsShared: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const seesContacts = session.member!.rights.includes('complaints.read')
@@ -14,15 +16,26 @@ const seesContacts = session.member!.rights.includes('complaints.read')
 const mayEdit = (code: string) => (code === 'street' ? session.member!.area.length > 6 : props.editsShared)
 const departments = useQuery(() => want(api.GET('/api/v1/staff/departments')))
 const asked = ref<'' | 'new' | 'change'>('')
-const form = reactive({ code: '', name: '', clause: '', contact_name: '', contact_phone: '' })
+const edit = useEdit(
+  () => undefined as Department | undefined,
+  ({ name = '', clause = '', contact_name = '', contact_phone = '' }) => ({
+    name,
+    clause,
+    contact_name,
+    contact_phone,
+  }),
+  { labels: { clause: '职责', contact_name: '联系人', contact_phone: '电话' } },
+)
+const { form } = edit
 
-function open(of?: Partial<typeof form>) {
-  Object.assign(form, { code: 'dept_' + Date.now().toString(36), name: '', clause: '', contact_name: '', contact_phone: '' }, of)
-  asked.value = of ? 'change' : 'new'
+function open(department?: Department): void {
+  edit.open(department ?? { code: 'dept_' + Date.now().toString(36) })
+  asked.value = department ? 'change' : 'new'
 }
-async function store() {
-  const { code, ...body } = form
-  await want(api.PUT('/api/v1/staff/departments/{code}', { params: { path: { code } }, body }))
+async function store(): Promise<void> {
+  const request = { params: { path: { code: edit.record.code } }, body: form }
+  if (asked.value === 'new') await want(writeNew.PUT('/api/v1/staff/departments/{code}', request))
+  else await want(edit.PUT('/api/v1/staff/departments/{code}', request))
   await departments.refresh()
   emit('changed')
 }
@@ -43,7 +56,7 @@ async function retire(code: string) {
           <tr v-for="d in departments.data.value!.items" :key="d.code">
             <td>{{ d.name }}</td><td class="who-to-call">{{ [d.contact_name, d.contact_phone].filter(Boolean).join(' ') || (seesContacts ? '没有填写' : '不向管理员显示') }}</td><td class="soft"><span class="clause" :title="d.clause">{{ d.clause }}</span></td>
             <td class="n deeds">
-              <button v-if="mayEdit(d.code)" class="link" :aria-label="'修改' + d.name" @click="open({ code: d.code, name: d.name, clause: d.clause, contact_name: d.contact_name ?? '', contact_phone: d.contact_phone ?? '' })">修改</button>
+              <button v-if="mayEdit(d.code)" class="link" :aria-label="'修改' + d.name" @click="open(d)">修改</button>
               <DeedButton v-if="editsShared && d.code !== 'street'" class="link" words="停用" :title="`停用${d.name}？`" :aria-label="'停用' + d.name" :run="() => retire(d.code)">
                 停用后不能再向它派单，它的账号不能再登录，它主办的事项和要求重办的诉求改由街道办理。已办结的诉求和已确定的考核保留原名称。
               </DeedButton>
@@ -54,7 +67,16 @@ async function retire(code: string) {
     </LoadState>
     <p v-if="editsShared" class="ends"><button @click="open()">增加部门</button></p>
     <p v-else class="hint">部门各街道共用，由县级管理员增加、修改和停用。</p>
-    <FormDialog v-if="asked" :title="asked === 'new' ? '增加部门' : form.name" deed="保存" :keep="form" :keep-for="asked === 'new' ? '' : form.code" :run="store" @close="asked = ''">
+    <FormDialog
+      v-if="asked"
+      :title="asked === 'new' ? '增加部门' : edit.record.name!"
+      deed="保存"
+      :edit="edit"
+      :keep="form"
+      :keep-for="asked === 'new' ? '' : edit.record.code"
+      :run="store"
+      @close="asked = ''"
+    >
       <label>名称<input v-model="form.name" required maxlength="100" /></label>
       <label>联系人<input v-model="form.contact_name" maxlength="50" /></label>
       <label>电话<input v-model="form.contact_phone" inputmode="tel" maxlength="40" /></label>

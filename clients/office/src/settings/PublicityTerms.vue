@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 
@@ -9,15 +10,20 @@ type Term = Schema['NoticesTerm']
 defineProps<{ mayEdit: boolean }>()
 const terms = useQuery(() => want(api.GET('/api/v1/staff/publicity-terms')))
 const chosen = ref<Term>()
-const least_days = ref(1)
+const edit = useEdit(
+  () => chosen.value,
+  ({ least_days }) => ({ least_days }),
+  { labels: { least_days: '至少公示几天' } },
+)
+const { form } = edit
 
-function open(term: Term) {
+function open(term: Term): void {
   chosen.value = term
-  least_days.value = term.least_days
+  edit.open()
 }
-async function store() {
-  const params = { path: { subject: chosen.value!.subject } }
-  await want(api.PUT('/api/v1/staff/publicity-terms/{subject}', { params, body: { least_days: least_days.value } }))
+async function store(): Promise<void> {
+  const params = { path: { subject: edit.record.subject } }
+  await want(edit.PUT('/api/v1/staff/publicity-terms/{subject}', { params, body: form }))
   await terms.refresh()
 }
 </script>
@@ -35,8 +41,8 @@ async function store() {
         </tbody>
       </table>
     </LoadState>
-    <FormDialog v-if="chosen" :title="chosen.words + '的公示期限'" deed="保存" :run="store" @close="chosen = undefined">
-      <label class="w">至少公示几天<input v-model.number="least_days" type="number" :min="chosen.lawful_days" max="366" required /></label>
+    <FormDialog v-if="chosen" :title="chosen.words + '的公示期限'" deed="保存" :edit="edit" :run="store" @close="chosen = undefined">
+      <label class="w">至少公示几天<input v-model.number="form.least_days" type="number" :min="chosen.lawful_days" max="366" required /></label>
       <p class="hint w">对以后写的公示有效，已经发布的不变。</p>
     </FormDialog>
   </section>

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-import { ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import FormDialog from '../parts/FormDialog.vue'
 import TextField from '../system/TextField.vue'
 import { CODES } from '../words'
@@ -8,26 +8,46 @@ import { CODES } from '../words'
 const props = defineProps<{ setup: Schema['TextingSetup']; saved: () => Promise<void> }>()
 defineEmits<{ close: [] }>()
 const KINDS = ['notice', 'reminder', 'entered'] as const
-const stored = props.setup.settings
-const form = ref({
-  ...stored,
-  secret_id: '',
-  secret_key: '',
-  notice: { ...stored.notice },
-  reminder: { ...stored.reminder },
-  entered: { ...stored.entered! },
-})
+// The key is never read back, so no conflict shows it.
+const edit = useEdit(
+  () => props.setup,
+  ({ settings }) => ({ ...settings, entered: settings.entered!, secret_id: '', secret_key: '' }),
+  {
+    labels: {
+      ...CODES.sms_kind,
+      secret_id: 'SecretId',
+      secret_key: 'SecretKey',
+      app_id: '应用 ID',
+      sign_name: '短信签名',
+      id: '模板 ID',
+      text: '正文',
+      variable_limit: '每个变量最多字数',
+      daily_limit: '每个街道每日最多条数',
+    },
+    values: { app_id: String },
+    others: ({ has_key }) => ({ 密钥: has_key ? '已保存' : '未填写' }),
+  },
+)
+const { form } = edit
 const placeholder = props.setup.has_key ? '已保存，不修改请留空' : ''
 
 async function save() {
-  await want(api.PUT('/api/v1/staff/system/sms', { body: form.value }))
+  await want(edit.PUT('/api/v1/staff/system/sms', { body: form }))
   await props.saved()
 }
 const keep = { form }
 </script>
 
 <template>
-  <FormDialog class="sms-settings" title="短信设置" deed="保存" :run="save" :keep="keep" @close="$emit('close')">
+  <FormDialog
+    class="sms-settings"
+    title="短信设置"
+    deed="保存"
+    :edit="edit"
+    :run="save"
+    :keep="keep"
+    @close="$emit('close')"
+  >
     <TextField v-model="form.secret_id" label="SecretId" :placeholder="placeholder" />
     <TextField
       v-model="form.secret_key"

@@ -25,7 +25,8 @@ watch(
 const folderError = computed(() => props.refused?.fieldError('backup.folder'))
 
 function renew() {
-  form.value = { ...form.value, passphrase: newPassphrase(), lastFour: '' }
+  form.value.passphrase = newPassphrase()
+  form.value.lastFour = ''
 }
 
 async function print() {

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { loadSite } from './site'
@@ -8,22 +9,33 @@ import { loadSite } from './site'
 const props = defineProps<{ status: Schema['StaffSystemStatusBody'] }>()
 const emit = defineEmits<{ close: []; saved: [] }>()
 const STATES = { unreleased: '尚未发布', released: '已发布' }
-const state = ref<keyof typeof STATES>(props.status.mini_program.released ? 'released' : 'unreleased')
-const released = computed(() => state.value === 'released')
+const edit = useEdit(
+  () => props.status,
+  ({ mini_program }) => ({ state: (mini_program.released ? 'released' : 'unreleased') as keyof typeof STATES }),
+  { labels: { state: '发布状态' }, values: { state: STATES }, others: ({ appid }) => ({ '小程序 ID': appid }) },
+)
+const { form } = edit
+const released = computed(() => form.state === 'released')
 const isCurrent = ref<boolean>()
 
 async function save() {
   const version = isCurrent.value ? props.status.mini_program.version : undefined
-  const body = { appid: props.status.appid, released: released.value, version }
-  await want(api.PUT('/api/v1/staff/system/mini-program-release', { body }))
+  const body = { appid: edit.record.appid, released: released.value, version }
+  await want(edit.PUT('/api/v1/staff/system/mini-program-release', { body }))
   emit('saved')
   await loadSite()
 }
 </script>
 
 <template>
-  <FormDialog title="小程序发布状态" :deed="released ? '向微信核实并保存' : '保存'" :run="save" @close="$emit('close')">
-    <div class="w"><ChoiceBar v-model="state" :choices="STATES" label="发布状态" /></div>
+  <FormDialog
+    title="小程序发布状态"
+    :deed="released ? '向微信核实并保存' : '保存'"
+    :edit="edit"
+    :run="save"
+    @close="$emit('close')"
+  >
+    <div class="w"><ChoiceBar v-model="form.state" :choices="STATES" label="发布状态" /></div>
     <template v-if="released">
       <label class="w">
         小程序后台显示的线上版本号

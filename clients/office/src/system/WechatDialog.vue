@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { want, type Schema } from '../api/client'
+import { useEdit } from '../drafts/useEdit'
 import ChoiceBar from '../parts/ChoiceBar.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import OfficialAccountFields from './OfficialAccountFields.vue'
@@ -11,31 +12,53 @@ import WechatFields from './WechatFields.vue'
 const props = defineProps<{ status: Schema['StaffSystemStatusBody'] }>()
 const emit = defineEmits<{ close: []; saved: [] }>()
 const way = ref<Way>(props.status.appid && !props.status.wechat_fixed ? 'mini' : 'official')
-const official = ref(officialFormOf(props.status.form))
-const mini = ref({ appid: props.status.appid, secret: '', token: '', aes_key: '', public_url: props.status.public_url })
+// Secrets are never read back, so no conflict shows one.
+const edit = useEdit(
+  () => props.status,
+  ({ form, appid, public_url }) => ({
+    official: officialFormOf(form),
+    mini: { appid, secret: '', token: '', aes_key: '', public_url },
+  }),
+  {
+    labels: {
+      ...WAYS,
+      appid: 'AppID',
+      secret: 'AppSecret',
+      token: '消息推送令牌',
+      aes_key: '消息加密密钥',
+      public_url: '居民访问地址',
+      verify_file: '域名校验文件名',
+    },
+  },
+)
+const { official, mini } = edit.form
 const isMini = computed(() => way.value === 'mini')
 const fixed = computed(() => (isMini.value ? props.status.wechat_fixed : props.status.form.fixed.includes('web_appid')))
-const isMoved = computed(
-  () => !!props.status.public_url && (isMini.value ? mini : official).value.public_url !== props.status.public_url,
-)
+const isMoved = computed(() => !!props.status.public_url && edit.form[way.value].public_url !== props.status.public_url)
 
 async function save() {
   if (fixed.value) return
   await (isMini.value
-    ? want(api.PUT('/api/v1/staff/system/wechat', { body: mini.value }))
-    : want(api.PUT('/api/v1/staff/system/official-account', { body: official.value })))
+    ? want(edit.PUT('/api/v1/staff/system/wechat', { body: mini }))
+    : want(edit.PUT('/api/v1/staff/system/official-account', { body: official })))
   emit('saved')
   await loadSite()
 }
 </script>
 
 <template>
-  <FormDialog title="微信接入" :deed="fixed ? '关闭' : '测试连接并保存'" :run="save" @close="$emit('close')">
+  <FormDialog
+    title="微信接入"
+    :deed="fixed ? '关闭' : '测试连接并保存'"
+    :edit="edit"
+    :run="save"
+    @close="$emit('close')"
+  >
     <div class="w"><ChoiceBar v-model="way" :choices="WAYS" label="接入方式" /></div>
     <p v-if="fixed" class="w">{{ WAYS[way] }}由服务器配置文件指定。</p>
     <template v-else>
-      <WechatFields v-if="isMini" v-model="mini" />
-      <OfficialAccountFields v-else v-model="official" :fixed="status.form.fixed" />
+      <WechatFields v-if="isMini" :model-value="mini" />
+      <OfficialAccountFields v-else :model-value="official" :fixed="status.form.fixed" />
       <p v-if="isMini ? status.appid : status.form.web_appid" class="w hint">
         已保存的密钥和令牌不再显示，保存时以本次填写的内容为准。
       </p>

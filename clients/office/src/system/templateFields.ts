@@ -7,21 +7,22 @@ type Field = Schema['MessagesTemplateField']
 export const TYPED = '='
 
 export interface FieldForm {
-  field: Field
+  id: string // the key
+  label: string
   choice: string
   wording: string
 }
 
-export function newFieldForm(field: Field): FieldForm {
-  const isListed = field.choices.some(({ value }) => value === field.value)
-  if (isListed || !field.wording_rule) return { field, choice: isListed ? field.value : '', wording: '' }
-  return { field, choice: TYPED, wording: field.value.slice(TYPED.length) }
+export function newFieldForm({ key: id, label, value, choices, wording_rule }: Field): FieldForm {
+  const isListed = choices.some((choice) => choice.value === value)
+  if (isListed || !wording_rule) return { id, label, choice: isListed ? value : '', wording: '' }
+  return { id, label, choice: TYPED, wording: value.slice(TYPED.length) }
 }
 
 export const encodeValue = ({ choice, wording }: FieldForm) => (choice === TYPED ? TYPED + wording.trim() : choice)
 
 /** showSample returns what the resident would read in one of the sample messages. */
-export function showSample({ field, choice, wording }: FieldForm, sample: number): string {
+export function showSample(field: Field, { choice, wording }: FieldForm, sample: number): string {
   if (choice === TYPED) return wording
   return field.choices.find(({ value }) => value === choice)?.samples[sample] ?? ''
 }
