@@ -304,7 +304,7 @@ func TestALedgerInExcelComesInAndGoesOut(t *testing.T) {
 		const load = "/api/v1/staff/project-imports"
 		list := book(t, []any{"金沙县老旧小区改造项目台账"}, []any{},
 			[]any{"序号", "小区名称", "总投资（万元）", "中央补助", "开工时间", "项目编号", "年度", "形象进度", "户数", "产权性质", "施工单位", "实施单位"},
-			[]any{1, "临江花园", 125.5, 100, "2021年3月5日", "GS-01", 2021, 0.35, 9999, "房改房", "=某公司", "县建投集团公司"},
+			[]any{1, "临江花园", 125.5, 1_000_000, "2021年3月5日", "GS-01", 2021, 0.35, 9999, "房改房", "=某公司", "县建投集团公司"},
 			[]any{2, "纺织厂宿舍", 80, nil, 44260, "GS-02", "2021", "100%", nil, "混合", nil, nil},
 			[]any{3, "没有的小区", 1, nil, nil, "GS-03", 2021},
 			[]any{4, "石岭小区", "很多", nil, "明年", "GS-04", 2021},
@@ -339,7 +339,7 @@ func TestALedgerInExcelComesInAndGoesOut(t *testing.T) {
 			all.Number("items", 0, "households") != 9999 || all.Text("items", 0, "overrides", 0) != "households" ||
 			all.Text("items", 0, "party") != "construction_group" || all.Text("items", 1, "dates", "started",
 			"actual") != "2021-03-05" || all.Number("items", 1, "works_done_bp") != 10000 ||
-			all.Number("items", 0, "money_fen", "central") != 100_00 {
+			all.Number("items", 0, "money_fen", "central") != 1_000_000_00 {
 			t.Errorf("%s", all.Raw)
 		}
 		s.Put(s.clerk, projects+"/"+all.Text("items", 1, "id"), s.renewal(map[string]any{"contractor": "=SUM(A1)",

@@ -334,3 +334,27 @@ func (s *street) readExportedLines() (lines []string) {
 	}
 	return lines
 }
+
+func TestASmallSumWithoutAUnitIsAnError(t *testing.T) {
+	eachRecorder(t, func(t *testing.T, r recorder) {
+		for table, want := range map[string]string{
+			"小区,年度,总投资|甲,2026,480":                          "C2",
+			"小区,年度,总投资(万元),中央补助|甲,2026,480,100":             "D2",
+			"小区,年度,片区,片区总投资|甲,2026,东片,480|乙,2026,东片,480":    "D2 D3",
+			"小区,年度,项目编号,总投资|甲,2026,K,480|乙,2026,K,480":      "D2 D3",
+			"小区,年度,总投资|甲,2026,480万|乙,2026,480元|丙,2026,0":    "",
+			"单位：万元|小区,年度,总投资|甲,2026,480":                    "",
+			"小区,年度,总投资,居民出资|甲,2026,4800000,4800|乙,2026,48,": "C3",
+		} {
+			got := r.Upload(r.clerk, ledgerImports+"?dry_run=true", "a.csv", textTable(table)).Want(200)
+			var cells []string
+			for i := range got.Items("errors") {
+				cells = append(cells, got.Text("errors", i, "cell"))
+			}
+			wantText(t, table, strings.Join(cells, " "), want)
+			if want != "" {
+				got.Has("不能确定是元还是万元")
+			}
+		}
+	}, "甲", "乙", "丙")
+}
