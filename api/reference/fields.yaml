@@ -633,6 +633,7 @@ schemas:
     refunded_fen: 已退款，分
     refund_claim_fen: 应退总额，含账户暂时无力支付的部分，分
     leaving_fen: 已登记、待复核的退还，分
+    reversing_fen: 冲销待复核的到账，分
     awaits_settlement: 电梯已终止且有支出，尚未结算，应退金额是估计数
     settlement: 本户的电梯结算
     bill: 我要缴的款和缴款办法

@@ -74,9 +74,9 @@ func (b *homeBody) newPledgeStep(p *funds.PledgeView, today quantity.Date) *next
 		step.Title = "电梯算完账，您家同意多出" + step.Amount.Words() + "吗？"
 	case p.BillState().IsAsked():
 		step.askToPay(fundbody.NewBillBody(p), today, b.findTelephone(p.PropertyID))
-	case line != nil && -line.Balance() > p.Standing.SumLeaving():
+	case line != nil && line.Claim() > 0:
 		step.Code = stepCollectRefund
-		step.Amount = -line.Balance() - p.Standing.SumLeaving()
+		step.Amount = line.Claim()
 		step.Title = "电梯算完账，该退给您家" + step.Amount.Words()
 	case p.HasUnsettledClaim():
 		step.offerRefund(p)
@@ -90,7 +90,7 @@ func (b *homeBody) newPledgeStep(p *funds.PledgeView, today quantity.Date) *next
 // told: to settle first if money was spent.
 func (s *nextStep) offerRefund(p *funds.PledgeView) {
 	s.Code = stepCollectRefund
-	claim, due := p.OpenRefund()
+	claim := p.Standing.Refund.Claim
 	s.Amount = claim
 	cause := "电梯的钱"
 	switch st := p.Standing; {
@@ -106,7 +106,7 @@ func (s *nextStep) offerRefund(p *funds.PledgeView) {
 	case p.Standing.Refund.AwaitsSettlement:
 		s.Title = cause + "估计退您家" + claim.Words()
 		s.Detail = "社区先算账，再退钱。花掉的钱由各户分担"
-	case due < claim:
+	case p.Standing.RefundDue < claim:
 		s.Detail = "账上的钱不够，现在退不全"
 	default:
 		s.Detail = "请找社区办退钱"

@@ -35,12 +35,20 @@ func (s *Service) checkAboveShare(tx *gorm.DB, p *PledgeView, part model.PledgeP
 	if !isTooMuch || v.Source != model.Cash || !p.IsLiftShare() {
 		return refusal
 	}
+	return markAboveShare(tx, p, v)
+}
+
+// markAboveShare sets v.AboveShare if v is a receipt of cash for a lift share.
+func markAboveShare(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
+	if v.Kind != model.Receipt || v.Source != model.Cash || !p.IsLiftShare() {
+		return nil
+	}
 	entered, err := ListUncheckedReceipts(tx, p.ID)
 	if err != nil {
 		return err
 	}
-	open := max(newReceivable(p, nil, entered).Open, 0)
-	v.AboveShare = max(v.Amount-open, 0)
+	open := max(p.Standing.StillToCome(), p.Standing.lateBalance()) - sumParts(entered)
+	v.AboveShare = max(v.Amount-max(open, 0), 0)
 	return nil
 }
 

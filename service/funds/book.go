@@ -2,7 +2,6 @@ package funds
 
 import (
 	"errors"
-	"fmt"
 
 	"gorm.io/gorm"
 
@@ -63,9 +62,8 @@ func (s *Service) insertSides(tx *gorm.DB, v *model.Voucher, what []bookingSide,
 	return store.Create(tx, "book voucher "+v.ID, &lines)
 }
 
-// checkStillAllowed repeats, at booking time, the checks whose result may have changed since the voucher was entered,
-// such as that no more is paid out than the ledger holds. If the voucher moves money from or back to a home's
-// maintenance fund (维修资金), it also updates that home's fund balance.
+// checkStillAllowed repeats, at booking time, the checks on the use of the maintenance fund (维修资金). If the voucher
+// moves money from or back to a home's fund, it also updates that home's fund balance.
 func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookingSide) error {
 	if err := s.checkFundDecision(tx, v); err != nil {
 		return err
@@ -75,14 +73,6 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 		if one.account == model.Assets {
 			drawn += one.debit - one.credit
 		}
-	}
-	if drawn < 0 {
-		if err := checkBalance(tx, v); err != nil {
-			return err
-		}
-	}
-	if err := checkGiftRefund(tx, v); err != nil {
-		return err
 	}
 	if v.Source != model.MaintenanceFund || v.PledgeID == "" {
 		return nil
@@ -100,45 +90,7 @@ func (s *Service) checkStillAllowed(tx *gorm.DB, v *model.Voucher, what []bookin
 		"UPDATE maintenance_balances SET balance = balance - ? WHERE property_id = ?", drawn, v.PropertyID)
 }
 
-// checkGiftRefund returns ErrAboveReceived if v refunds more than is left of the payments on a pledge to an estate,
-// because a receipt was reversed after v was entered. It skips the refunds of lifts and collections (筹资), which
-// prepareLiftBooking and followCollections check.
-func checkGiftRefund(tx *gorm.DB, v *model.Voucher) error {
-	if v.Kind != model.Refund || v.PurposeType != model.ForEstate {
-		return nil
-	}
-	p, err := readPledge(tx, pledgeByID, v.PledgeID)
-	if err != nil || p.CollectionID != "" {
-		return err
-	}
-	got, err := sumsOf(tx, []string{p.ID})
-	if err != nil {
-		return err
-	}
-	if left := got[p.ID].net[v.Source]; v.Amount > left {
-		return ErrAboveReceived.WithExtra("at_most_fen", int64(max(left, 0)))
-	}
-	return nil
-}
-
 // reverseSides returns the given booking sides with debit and credit swapped, so that they cancel the originals.
 func reverseSides(of []bookingSide) []bookingSide {
 	return slicex.Map(of, func(one bookingSide) bookingSide { return bookingSide{one.account, one.credit, one.debit} })
-}
-
-// markReversed marks the voucher that the reversal v cancels as reversed (冲销) and returns it. The same paper voucher
-// can then be entered again. It returns ErrNotBooked unless that voucher is booked.
-func (s *Service) markReversed(tx *gorm.DB, v *model.Voucher) (*model.Voucher, error) {
-	first, err := voucherOf(tx, s.DB.Locked(voucherByID), v.Reverses)
-	if err != nil {
-		return nil, err
-	}
-	if first.Stage != model.VoucherBooked {
-		return nil, ErrNotBooked
-	}
-	err = tx.Exec("UPDATE vouchers SET stage = ?, slot = id WHERE id = ?", model.VoucherReversed, first.ID).Error
-	if err != nil {
-		return nil, fmt.Errorf("reverse voucher %s: %w", first.ID, err)
-	}
-	return first, refillShare(tx, first)
 }

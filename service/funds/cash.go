@@ -19,7 +19,7 @@ import (
 // Receivable says how much money staff may still record as received against a pledge (认缴).
 type Receivable struct {
 	Asked    quantity.Fen // the amount that the pledge's collection asks for, or else the pledged amount
-	Open     quantity.Fen // still to pay, less receipts awaiting their check; can be negative
+	Open     quantity.Fen // still to pay once the waiting receipts and reversals are booked; can be negative
 	BySource []model.PledgePart
 }
 
@@ -62,10 +62,10 @@ func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string
 
 func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.PledgePart) Receivable {
 	st := p.Standing
-	r := Receivable{Asked: st.Pledged, Open: max(st.StillToCome(), st.lateBalance())}
+	r := Receivable{Asked: st.Pledged, Open: max(st.StillToCome(), st.lateBalance()) + st.reopening()}
 	if collected != nil {
 		r.Asked = collected.Asked
-		r.Open = collected.Asked - st.Received + st.Refunded
+		r.Open = collected.Asked - st.Received + st.Refunded + st.SumReversing()
 	}
 	r.Open -= sumParts(entered)
 	parts := p.Parts
@@ -75,7 +75,7 @@ func newReceivable(p *PledgeView, collected *dues.AskedPledge, entered []model.P
 		parts = append([]model.PledgePart{{Source: model.Cash}}, parts...)
 	}
 	for _, part := range parts {
-		room := p.RoomFor(part.Source) - amountFrom(entered, part.Source)
+		room := p.RoomFor(part.Source) + st.Reversing[part.Source] - amountFrom(entered, part.Source)
 		if part.Source == model.Cash {
 			room += advance
 		}

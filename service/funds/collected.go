@@ -177,9 +177,19 @@ func (s *Service) admitRefund(tx *gorm.DB, c *model.Collection, p *PledgeView, v
 	return account.ChargeRemainder(tx, c, v)
 }
 
+// recheckCollectedRefund validates the refund v again at its second check.
+func recheckCollectedRefund(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
+	account, err := dues.ReadAccount(tx, c, v.ID)
+	if err != nil {
+		return err
+	}
+	return checkCollectedRefund(account, c, v)
+}
+
 // checkCollectedRefund validates the amount of a home's refund from a fundraising collection (筹资). The limit is
 // normally the refund due to the home. While the collection is running and has spent nothing, the home may get back all
-// that it paid.
+// that it paid. That does not hold if it has a refund or a reversal waiting, or an overpayment that was refunded or
+// reversed: a larger sum is then entered twice, or from a page that is out of date.
 func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher) error {
 	var own dues.SourcePayment
 	var held quantity.Fen
@@ -189,26 +199,33 @@ func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher
 			own = *p
 		}
 	}
+	undone := own.Reversed + own.Returned
+	lookedOverpaid := undone > 0 && dues.SumPayments(a.ByPledge[v.PledgeID]).Received+undone > own.Asked
+	refusal := ErrAboveRemainder.WithExtra("at_most_fen", int64(own.RefundDue))
 	switch {
 	case v.Source == model.InKind:
 		return errLabourRefund
+	case v.Amount <= own.RefundDue:
+		return nil
+	case own.Reversing > 0:
+		return refusal.WithDetail(reversedIsNoRefund)
 	case v.Amount > own.Held():
-		return ErrAboveReceived.WithExtra("at_most_fen", int64(max(own.RefundDue, 0)))
-	case v.Amount > own.RefundDue && (c.EndedAt != nil || a.SumLeft() < held):
-		return ErrAboveRemainder.WithExtra("at_most_fen", int64(own.RefundDue))
+		return ErrAboveReceived.WithExtra("at_most_fen", int64(own.RefundDue))
+	case own.Leaving > 0:
+		return refusal.WithDetail(describeRepeatedRefund(own.Leaving))
+	case c.EndedAt != nil || a.SumLeft() < held:
+		return refusal
+	case lookedOverpaid:
+		return refusal.WithDetail("这一户多交的钱已经退还或者冲销，请不要重复退款")
 	}
 	return nil
 }
 
 // followCollections runs after a voucher is booked or rejected in a ledger that has collections (筹资, fund-raising from
-// homes). It checks that the voucher uses no money reserved for something else. If the voucher is a home's payment or
-// refund in a collection, it updates that home's pledge. If that voucher was booked, it notifies the home, unless a
-// former owner gets the home's refunds.
+// homes). If the voucher is a home's payment or refund in a collection, it updates that home's pledge. If that voucher
+// was booked, it notifies the home, unless a former owner gets the home's refunds.
 func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 	if all, err := dues.ListPublished(tx, v.PurposeID); err != nil || len(all) == 0 {
-		return err
-	}
-	if err := dues.CheckEarmarks(tx, v); err != nil {
 		return err
 	}
 	if err := dues.OutdateSums(tx, v.EstateID); err != nil {
@@ -227,13 +244,6 @@ func (s *Service) followCollections(tx *gorm.DB, v *model.Voucher) error {
 		return err
 	}
 	if v.Kind == model.Refund && v.Stage == model.VoucherBooked {
-		account, err := dues.ReadAccount(tx, c, v.ID)
-		if err != nil {
-			return err
-		}
-		if err := checkCollectedRefund(account, c, v); err != nil {
-			return err
-		}
 		h.Promised = min(h.Promised, h.Received) // a refund creates no debt
 	}
 	if err := s.SetPromise(tx, c, h.ID, h.Promised); err != nil || v.Stage != model.VoucherBooked {

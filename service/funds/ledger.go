@@ -10,24 +10,27 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/payout"
 	"gongdi/service/support/access"
 )
 
 // LedgerEntry is a voucher as the ledger lists it (收支台账).
 type LedgerEntry struct {
 	model.Voucher
-	At       time.Time
-	In, Out  quantity.Fen
-	Counts   model.VoucherKind // the kind that the entry counts as; for a reversal, the kind of the reversed voucher
-	Label    string            // the label of the contributing home
-	Contrib  model.Contributor
-	CalledBy string `gorm:"column:called"` // the contributor's name; stored encrypted
+	At        time.Time
+	In, Out   quantity.Fen
+	Counts    model.VoucherKind // the kind that the entry counts as; for a reversal, the kind of the reversed voucher
+	Label     string            // the label of the contributing home
+	Contrib   model.Contributor
+	Reversing bool   // its reversal awaits the second check
+	CalledBy  string `gorm:"column:called"` // the contributor's name; stored encrypted
 }
 
 const (
 	movements   = "FROM ledger_lines l WHERE l.account = 'assets'"
 	bookedLines = "SELECT v.*, l.at, l.debit AS `in`, l.credit AS `out`, l.kind AS counts, p.label, p.contributor AS " +
-		"contrib, p.name AS called FROM (SELECT l.voucher_id, l.at, l.kind, l.debit, l.credit "
+		"contrib, p.name AS called, " + payout.IsBeingReversed +
+		" AS reversing FROM (SELECT l.voucher_id, l.at, l.kind, l.debit, l.credit "
 	inOrder    = " ORDER BY l.at, l.voucher_id"
 	withPapers = ") l JOIN vouchers v ON v.id = l.voucher_id LEFT JOIN pledges p ON p.id = v.pledge_id"
 )

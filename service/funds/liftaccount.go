@@ -21,10 +21,11 @@ type LiftAccount struct {
 	agreed    *lifts.Agreed // nil if no agreement ever came into force
 	pledges   []PledgeView
 	parties   []*party
-	vouchers  []model.Voucher         // all but the rejected ones, with only some of their columns
+	vouchers  []liftVoucher           // all but the rejected ones, with only some of their columns
 	proposers []string                // the staff who computed a settlement that awaits confirmation
 	spent     map[string]quantity.Fen // money spent, by source; excludes labour and goods
 	held      fenBySource             // money in the account, by source; excludes labour and goods
+	free      *LiftAccount            // the account less its outflows, which refunds are computed from
 	Bookings  int
 	Waiting   int         // the number of vouchers that await their second check
 	Confirmed *Settlement // the confirmed settlement, even if outdated, with current payments; nil if there is none
@@ -42,6 +43,8 @@ type party struct {
 	expected quantity.Fen // the refund that the next settlement would grant, while the last one is outdated
 	payable  quantity.Fen // the part of claim that can be refunded now
 	capped   bool         // no refund above payable is allowed
+
+	leaving, reversing quantity.Fen // the refunds and reversals that deductOutflows has deducted
 
 	refundedAt time.Time // when the party's last refund was entered
 }
@@ -91,8 +94,18 @@ func (s *Service) LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
 
 func (s *Service) readAccountIn(tx *gorm.DB, state *planState) (*LiftAccount, error) {
 	planID := state.Plan.Plan.ID
-	all, err := s.readLiftAccounts(tx, map[string]*planState{planID: state})
+	all, err := s.readLiftAccounts(tx, map[string]*planState{planID: state}, "")
 	return all[planID], err
+}
+
+// readAccountAround reads the account of a lift's voucher v as if v had not been entered.
+func (s *Service) readAccountAround(tx *gorm.DB, v *model.Voucher) (*LiftAccount, error) {
+	state, err := s.stateOf(tx, &model.Pledge{PurposeType: model.ForLift, PurposeID: v.PurposeID})
+	if err != nil {
+		return nil, err
+	}
+	all, err := s.readLiftAccounts(tx, map[string]*planState{v.PurposeID: state}, v.ID)
+	return all[v.PurposeID], err
 }
 
 // Plan returns the lift plan that the account belongs to.
@@ -100,6 +113,9 @@ func (a *LiftAccount) Plan() *model.LiftPlan { return &a.state.Plan.Plan }
 
 // SumHeld returns the money in the account.
 func (a *LiftAccount) SumHeld() quantity.Fen { return sumFen(a.held) }
+
+// SumPayable returns the money that the account can pay out.
+func (a *LiftAccount) SumPayable() quantity.Fen { return max(a.free.SumHeld(), 0) }
 
 func (a *LiftAccount) planID() string { return a.state.Plan.Plan.ID }
 
@@ -213,14 +229,15 @@ func (p *party) addHolding(h holding) {
 	p.Paid, p.excess = p.Paid+h.fen, p.excess+h.fen
 	if h.source == model.InKind {
 		p.InKind += h.fen
-	} else if h.fen > 0 {
+	}
+	if h.fen > 0 {
 		p.holdings = append(p.holdings, h)
 	}
 }
 
 func (a *LiftAccount) applyVouchers(byPledge map[string]*party) {
 	for i := range a.vouchers {
-		v := &a.vouchers[i]
+		v := &a.vouchers[i].Voucher
 		switch payer := byPledge[v.PledgeID]; {
 		case v.Stage == model.VoucherEntered:
 			a.Waiting++

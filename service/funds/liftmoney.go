@@ -12,16 +12,23 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
+	"gongdi/service/funds/payout"
 	"gongdi/service/lifts"
 )
 
 // liftRows holds the database rows about the money of several lifts.
 type liftRows struct {
 	pledges     []model.Pledge
-	vouchers    []model.Voucher
+	vouchers    []liftVoucher
+	free        payout.Balances
 	totals      []liftTotal
 	settlements []model.LiftSettlement
 	topUps      []model.TopUp
+}
+
+type liftVoucher struct {
+	model.Voucher
+	IsOutflow bool // see payout.IsOutflow
 }
 
 type liftTotal struct {
@@ -31,9 +38,9 @@ type liftTotal struct {
 
 const (
 	pledgesOfLifts  = "SELECT * FROM pledges WHERE purpose_type = 'lift' AND purpose_id IN ? ORDER BY created_at, id"
-	vouchersOfLifts = `SELECT purpose_id, pledge_id, kind, source, amount, above_share, stage, on_date, entered_by,
-entered_at FROM vouchers WHERE purpose_type = 'lift' AND purpose_id IN ? AND stage <> 'rejected'
-ORDER BY checked_at, id`
+	vouchersOfLifts = `SELECT id, purpose_id, pledge_id, kind, source, amount, above_share, stage, on_date, entered_by,
+entered_at, ` + payout.IsOutflow + ` AS is_outflow FROM vouchers v
+WHERE purpose_type = 'lift' AND purpose_id IN ? AND stage <> 'rejected' ORDER BY checked_at, id`
 	totalsOfLifts = "SELECT l.purpose_id, l.source AS `key`, " + movedOf +
 		" AND l.purpose_type = 'lift' AND l.purpose_id IN ? GROUP BY l.purpose_id, l.source"
 	settlementsOfLifts = "SELECT * FROM lift_settlements WHERE plan_id IN ? AND stage IN ('proposed', 'confirmed')"
@@ -44,10 +51,11 @@ WHERE s.plan_id IN ? AND s.stage = 'confirmed' AND t.revoked_at IS NULL`
 )
 
 // readLiftAccounts reads the accounts of several lifts together, with their settlements and refunds applied. The
-// argument and the result are keyed by plan id.
-func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (map[string]*LiftAccount, error) {
+// states and the result are keyed by plan id. A non-empty last argument is the id of a waiting voucher to leave out.
+func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState,
+	without string) (map[string]*LiftAccount, error) {
 	ids := slices.Sorted(maps.Keys(states))
-	r, err := readLiftRows(tx, ids)
+	r, err := readLiftRows(tx, ids, without)
 	if err != nil {
 		return nil, err
 	}
@@ -56,7 +64,8 @@ func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (m
 		return nil, err
 	}
 	pledges := slicex.GroupBy(standings, func(p PledgeView) string { return p.PurposeID })
-	vouchers := slicex.GroupBy(r.vouchers, func(v model.Voucher) string { return v.PurposeID })
+	vouchers := slicex.GroupBy(r.vouchers, func(v liftVoucher) string { return v.PurposeID })
+	free := slicex.GroupBy(r.free, func(b payout.Balance) string { return b.LedgerID })
 	totals := slicex.GroupBy(r.totals, func(t liftTotal) string { return t.PurposeID })
 	settlements := slicex.GroupBy(r.settlements, func(row model.LiftSettlement) string { return row.PlanID })
 	byPlan := make(map[string]*LiftAccount, len(ids))
@@ -75,7 +84,8 @@ func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (m
 				return nil, err
 			}
 		}
-		if err := a.computeRefunds(); err != nil {
+		a.free = a.deductOutflows(free[id])
+		if err := a.free.computeRefunds(); err != nil {
 			return nil, err
 		}
 		byPlan[id] = a
@@ -83,10 +93,15 @@ func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState) (m
 	return byPlan, nil
 }
 
-func readLiftRows(tx *gorm.DB, planIDs []string) (*liftRows, error) {
+func readLiftRows(tx *gorm.DB, planIDs []string, without string) (*liftRows, error) {
 	var r liftRows
 	err := scanForLifts(tx, planIDs, map[string]any{pledgesOfLifts: &r.pledges, vouchersOfLifts: &r.vouchers,
 		totalsOfLifts: &r.totals, settlementsOfLifts: &r.settlements})
+	if err != nil {
+		return nil, err
+	}
+	r.vouchers = slices.DeleteFunc(r.vouchers, func(v liftVoucher) bool { return v.ID == without })
+	r.free, err = payout.Read(tx, payout.Scope{Type: model.ForLift, LedgerIDs: planIDs, Without: without})
 	isConfirmed := func(row model.LiftSettlement) bool { return row.Stage == model.SettlementConfirmed }
 	if err != nil || !slices.ContainsFunc(r.settlements, isConfirmed) {
 		return &r, err
@@ -111,7 +126,7 @@ func (s *Service) SumLiftAccounts(tx *gorm.DB, states []lifts.VotedState) (map[s
 	byPlan := slicex.ToMap(states, func(state lifts.VotedState) (string, *planState) {
 		return state.Plan.Plan.ID, &planState{state.State}
 	})
-	all, err := s.readLiftAccounts(tx, byPlan)
+	all, err := s.readLiftAccounts(tx, byPlan, "")
 	if err != nil {
 		return nil, err
 	}

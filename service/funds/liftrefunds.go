@@ -7,7 +7,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
-	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
@@ -34,7 +33,8 @@ func (r LiftRefund) IsRounding() bool { return r.IsOverpayment && r.Claim <= mod
 
 // computeRefunds sets the amount that can be refunded now on each of a lift's pledges. What a home paid above its share
 // goes back first. Outside contributors, such as donors, are refunded before the homes' other claims, so that a
-// shortfall left by a home that has not paid falls on the homes first.
+// shortfall left by a home that has not paid falls on the homes first. The account must be the result of
+// deductOutflows.
 func (a *LiftAccount) computeRefunds() (err error) {
 	available := sumFen(a.held) - a.unpaidBills()
 	if a.Current() == nil {
@@ -71,15 +71,11 @@ func (a *LiftAccount) computeRefunds() (err error) {
 func (a *LiftAccount) notePayable(lines []SettledLine) {
 	for i := range lines {
 		if p := a.findParty(lines[i].ID); p != nil {
-			lines[i].Leaving = p.sumLeaving()
-			lines[i].RefundDue = max(p.payable-lines[i].Leaving, 0)
+			lines[i].Leaving = p.leaving
+			lines[i].Reversing = p.reversing
+			lines[i].RefundDue = p.payable
 		}
 	}
-}
-
-// sumLeaving returns the payer's refunds that await their second check.
-func (p *party) sumLeaving() (sum quantity.Fen) {
-	return slicex.Sum(p.holdings, func(h holding) quantity.Fen { return min(h.pledge.Standing.Leaving[h.source], h.fen) })
 }
 
 // claimWithoutSettlement sets each payer's claim, the refund owed to them (应退), for a lift that has no valid final
@@ -108,7 +104,7 @@ func (a *LiftAccount) claimWithoutSettlement() (quantity.Fen, error) {
 		case a.state.HasEnded():
 			p.claim, p.capped = min(p.claim, unspent), true
 		}
-		wasRefunded := p.Refunded > 0 || p.pledge != nil && p.pledge.Standing.Refunded > 0
+		wasRefunded := p.Refunded+p.leaving > 0 || p.pledge != nil && p.pledge.Standing.Refunded > 0
 		p.capped = p.capped || isFrozen || p.claim > 0 || p.claim == 0 && wasRefunded
 	}
 	return sumFen(a.held) - max(ofGivers, a.unpaidBills()), nil
@@ -184,6 +180,9 @@ func (a *LiftAccount) spreadClaim(p *party) {
 	var excess, others []holding
 	overpaid := p.overpaid()
 	for _, h := range p.holdings {
+		if h.source == model.InKind {
+			continue
+		}
 		if h.source == model.Cash && overpaid > 0 {
 			fen := min(overpaid, h.fen)
 			excess = append(excess, holding{h.pledge, h.source, fen})
@@ -208,61 +207,70 @@ func (a *LiftAccount) spreadClaim(p *party) {
 	}
 }
 
-// OpenRefund returns the pledge's refund less the refunds that await their second check, so that none is entered
-// twice. due is the part of the claim that can be entered now. A collection has deducted those refunds already.
-func (p *PledgeView) OpenRefund() (claim, due quantity.Fen) {
-	st := p.Standing
-	if p.CollectionID != "" {
-		return st.Refund.Claim, st.RefundDue
-	}
-	return max(st.Refund.Claim-st.SumLeaving(), 0), max(st.RefundDue-st.SumLeaving(), 0)
-}
-
-// checkLiftRefund validates a refund from a lift's account that is being entered. The same pledge's refunds that await
-// their second check are deducted from the refund due.
-func (s *Service) checkLiftRefund(tx *gorm.DB, p *PledgeView, v *model.Voucher) error {
-	a, err := s.ReadLiftAccount(tx, v.PurposeID)
+// checkLiftRefund validates a refund from a lift's account that is being entered.
+func (s *Service) checkLiftRefund(tx *gorm.DB, v *model.Voucher) error {
+	a, err := s.readAccountAround(tx, v)
 	if err != nil {
 		return err
 	}
-	entered := p.Standing.SumLeaving() - p.Standing.Leaving[model.InKind]
-	if isDue, err := a.checkRefund(v, entered); isDue || err != nil {
+	if isDue, err := a.checkRefund(v); isDue || err != nil {
 		return err
 	}
 	return checkBalance(tx, v)
 }
 
-// checkRefund validates the refund v from a lift's account. The argument entered is the sum of the pledge's other
-// refunds that await their second check (复核). The result isDue is true if v is within what is still due for refund on
-// the pledge (认缴).
+// checkRefund validates the refund v, which the account must leave out. The result isDue is true if v is within what is
+// still due for refund on the pledge (认缴).
 //
 // Staff may refund a payer who has no claim, for example to return a payment made into the wrong account. A payer who
 // has a claim, or whose claim has been refunded, gets no more than is due: a larger sum is mistyped or entered twice.
-// The same limit holds after the lift project has ended or a settlement (结算) has fixed the shares.
-func (a *LiftAccount) checkRefund(v *model.Voucher, entered quantity.Fen) (isDue bool, _ error) {
+// The same limit holds for a payer whom a reversed receipt has made look overpaid, and after the lift project has ended
+// or a settlement (结算) has fixed the shares.
+func (a *LiftAccount) checkRefund(v *model.Voucher) (isDue bool, _ error) {
 	st := a.FindPledge(v.PledgeID).Standing
-	most := max(st.RefundDue-entered, 0)
+	refusal := ErrAboveRefundDue.WithExtra("at_most_fen", int64(st.RefundDue))
+	leaving := a.sumVouchers(v.PledgeID, model.Refund, model.VoucherEntered)
+	reversed := a.sumVouchers(v.PledgeID, model.Receipt, model.VoucherReversed)
+	lookedOverpaid := reversed+st.SumReversing() > 0 && st.Received+reversed-st.Refunded > st.Pledged
 	switch {
-	case v.Amount > st.BySource[v.Source]:
-		return false, ErrAboveReceived.WithExtra("at_most_fen", int64(max(st.BySource[v.Source], 0)))
 	case v.Source == model.InKind && a.Confirmed != nil:
 		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(0)).
 			WithDetail("投工、捐物已计入结算的费用，不能退还")
 	case v.Source == model.InKind:
 		return false, nil
-	case v.Amount <= most || !st.Refund.capped:
-		return v.Amount <= most, nil
-	case v.Amount > sumFen(a.held):
-		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(most))
+	case v.Amount <= st.RefundDue:
+		return true, nil
+	case !st.Refund.capped && !lookedOverpaid:
+		return false, nil
+	case v.Amount > a.SumHeld():
+		return false, ErrAboveAssets.WithExtra("at_most_fen", int64(st.RefundDue))
 	case a.isOutdated():
-		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
-			WithDetail("上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算")
-	case entered > 0:
-		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most)).
-			WithDetail("已经登记了 " + entered.String() + " 元退款，正在等待复核，请不要重复登记")
+		return false, refusal.WithDetail("上次结算已经失效，不能再按它退款，它的待付账单仍须留足；请先重新结算")
+	case leaving > 0:
+		return false, refusal.WithDetail(describeRepeatedRefund(leaving))
+	case st.SumReversing() > 0 || !st.Refund.capped:
+		return false, refusal.WithDetail(reversedIsNoRefund)
+	case a.free.SumHeld() < a.SumHeld():
+		return false, refusal.WithDetail(describeOutflows(a.SumHeld() - a.free.SumHeld()))
 	case st.Refund.Claim == 0 && st.Refunded > 0:
-		return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(0)).
-			WithDetail("已经退还了 " + st.Refunded.String() + " 元，现在没有应退的钱，请不要重复退款")
+		return false, refusal.WithDetail("已经退还了 " + st.Refunded.String() + " 元，现在没有应退的钱，请不要重复退款")
 	}
-	return false, ErrAboveRefundDue.WithExtra("at_most_fen", int64(most))
+	return false, refusal
+}
+
+const reversedIsNoRefund = "这一户有记错的到账已经冲销或者正在冲销，这部分钱不能退还"
+
+func describeRepeatedRefund(leaving quantity.Fen) string {
+	return "已经登记了 " + leaving.String() + " 元退款，正在等待复核，请不要重复登记"
+}
+
+// sumVouchers returns the total of a pledge's vouchers of one kind and stage.
+func (a *LiftAccount) sumVouchers(pledgeID string, kind model.VoucherKind, stage model.VoucherStage) quantity.Fen {
+	var sum quantity.Fen
+	for _, v := range a.vouchers {
+		if v.PledgeID == pledgeID && v.Kind == kind && v.Stage == stage {
+			sum += v.Amount
+		}
+	}
+	return sum
 }

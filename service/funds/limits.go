@@ -194,8 +194,8 @@ func (s *Service) fundBalance(tx *gorm.DB, propertyID string) (quantity.Fen, err
 // RecordBalance stores the balance of a home's maintenance fund (维修资金) account.
 func (s *Service) RecordBalance(ctx context.Context, caller model.Caller, propertyID, areaCode string,
 	b model.MaintenanceBalance) error {
-	if b.AsOf > quantity.DateOf(s.Now()) {
-		return fault.InvalidField("body.as_of", "日期不能在将来")
+	if err := s.checkPastDay("body.as_of", b.AsOf); err != nil {
+		return err
 	}
 	b.PropertyID, b.UpdatedBy, b.UpdatedAt = propertyID, caller.ID, s.Now()
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {

@@ -19,11 +19,11 @@ import (
 
 const (
 	accounts    = "SELECT * FROM ledgers WHERE purpose_type IN ('estate', 'lift') AND purpose_id IN ?"
-	nameAccount = `UPDATE ledgers SET holder = ?, bank = ?, account_number = ?, due_on = ?
-WHERE purpose_type = ? AND purpose_id = ?`
+	nameAccount = `UPDATE ledgers SET holder = ?, bank = ?, account_number = ?,
+due_on = COALESCE(NULLIF(?, ''), due_on) WHERE purpose_type = ? AND purpose_id = ?`
 	// owedTo is the SQL condition for the homes' pledges to a lift or estate, other than those in a collection.
 	owedTo  = "purpose_type = ? AND purpose_id = ? AND property_id <> '' AND stage <> 'withdrawn' AND collection_id = ''"
-	dueFrom = "UPDATE pledges SET due_on = ?, updated_at = ? WHERE " + owedTo
+	dueFrom = "UPDATE pledges SET due_on = COALESCE(NULLIF(?, ''), due_on), updated_at = ? WHERE " + owedTo
 
 	accountWaiting  = "SELECT * FROM pay_account_changes WHERE id = ?"
 	accountsWaiting = `SELECT c.*,
@@ -93,11 +93,18 @@ func (s *Service) FindWaitingAccount(ctx context.Context, caller model.Caller,
 }
 
 // ProposePayAccount enters the bank account into which households are to pay their pledges, and the due date. It
-// replaces any entry that still awaits its check, and takes effect once a second person has confirmed it.
+// replaces any entry that still awaits its check, and takes effect once a second person has confirmed it. An estate
+// needs no due date, because each collection (筹资) has its own.
 func (s *Service) ProposePayAccount(ctx context.Context, caller model.Caller, p *Purpose,
 	to model.PayAccount) (*model.PayAccountChange, error) {
-	if to.DueOn < quantity.DateOf(s.Now()) {
+	switch {
+	case to.DueOn == "" && p.Type == model.ForLift:
+		return nil, fault.InvalidField("body.due_on", "请填写交款期限")
+	case to.DueOn != "" && to.DueOn < quantity.DateOf(s.Now()):
 		return nil, fault.InvalidField("body.due_on", "交款日期不能早于今天")
+	}
+	if err := CheckYear("body.due_on", to.DueOn); err != nil {
+		return nil, err
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.PayAccountChange, error) {
 		if err := s.LockLedger(tx, p.Purpose); err != nil {
@@ -136,7 +143,7 @@ func (s *Service) ConfirmPayAccount(ctx context.Context, caller model.Caller,
 		if err := identity.CheckDifferentPerson(caller, read.EnteredBy, ErrOwnPayAccount); err != nil {
 			return ReminderResult{}, err
 		}
-		if read.DueOn < quantity.DateOf(s.Now()) {
+		if read.DueOn != "" && read.DueOn < quantity.DateOf(s.Now()) {
 			return ReminderResult{}, ErrDueDayPast
 		}
 		err = store.ExecOrFail(tx, ErrAccountChanged, fmt.Sprintf("confirm the account for %s %s", p.Type, p.ID),
@@ -166,14 +173,17 @@ func (s *Service) refuseEnded(tx *gorm.DB, of model.Purpose) error {
 
 func (s *Service) recordAccount(ctx context.Context, tx *gorm.DB, caller model.Caller, verb string,
 	a *model.PayAccountChange) error {
-	words := fmt.Sprintf("%s，%s，%s，%s前", a.Holder, a.Bank, a.AccountNumber, a.DueOn)
+	words := fmt.Sprintf("%s，%s，%s", a.Holder, a.Bank, a.AccountNumber)
+	if a.DueOn != "" {
+		words += fmt.Sprintf("，%s前", a.DueOn)
+	}
 	return s.Audit.RecordOn(ctx, tx, caller, model.EnterFunds,
 		model.Object{Type: string(a.PurposeType), ID: a.PurposeID, AreaCode: a.AreaCode}, verb, words)
 }
 
 // payInto sets the receiving bank account of a lift or estate, and the due date of the households' pledges to it.
-// Pledges in a collection (筹资) keep their own due date. It then notifies the residents who owe money, except those whom
-// notifyWhoOwes skips.
+// Pledges in a collection (筹资) keep their own due date, and all do if the account names none. It then notifies the
+// residents who owe money by a due date, except those whom notifyWhoOwes skips.
 func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (ReminderResult, error) {
 	if err := tx.Exec(nameAccount, to.Holder, to.Bank, to.AccountNumber, to.DueOn, p.Type, p.ID).Error; err != nil {
 		return ReminderResult{}, fmt.Errorf("set the account for %s %s: %w", p.Type, p.ID, err)
@@ -181,7 +191,7 @@ func (s *Service) payInto(tx *gorm.DB, p *Purpose, to model.PayAccount) (Reminde
 	if err := tx.Exec(dueFrom, to.DueOn, s.Now(), p.Type, p.ID).Error; err != nil {
 		return ReminderResult{}, fmt.Errorf("set when pledges to %s %s are due: %w", p.Type, p.ID, err)
 	}
-	rows, err := findPledges(tx, owedTo, p.Type, p.ID)
+	rows, err := findPledges(tx, owedTo+" AND due_on <> ''", p.Type, p.ID)
 	if err != nil {
 		return ReminderResult{}, err
 	}

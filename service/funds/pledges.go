@@ -141,6 +141,9 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if err := d.validateOffer(p.Type); err != nil {
 		return nil, err
 	}
+	if err := CheckYear("body.due_on", d.DueOn); err != nil {
+		return nil, err
+	}
 	if err := s.LockLedger(tx, p.Purpose); err != nil {
 		return nil, err
 	}
@@ -304,6 +307,9 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.P
 // empty.
 func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pledge,
 	dueOn quantity.Date) (*PledgeView, error) {
+	if err := CheckYear("body.due_on", dueOn); err != nil {
+		return nil, err
+	}
 	return s.changePledge(ctx, caller, of, "confirm", func(p *PledgeView, _ *planState) error {
 		switch {
 		case p.Standing.isOver():

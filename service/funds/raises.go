@@ -43,8 +43,8 @@ func (s *Service) Raise(ctx context.Context, caller model.Caller, propertyID str
 		if err != nil {
 			return nil, fmt.Errorf("find home %s: %w", propertyID, err)
 		}
-		if e.OnDate > quantity.DateOf(s.Now()) {
-			return nil, fault.InvalidField("body.received_on", "日期不能在将来")
+		if err := s.checkPastDay("body.received_on", e.OnDate); err != nil {
+			return nil, err
 		}
 		if e.MotionID != "" {
 			m, err := motion.Read(tx, e.MotionID)

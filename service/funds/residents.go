@@ -85,9 +85,8 @@ func (s *Service) ListOpenPledges(ctx context.Context, caller model.Caller) ([]P
 // revised plan would carry over.
 func (p *PledgeView) HasUnsettledClaim() bool {
 	st := p.Standing
-	claim, _ := p.OpenRefund()
 	isUnsettled := p.PurposeType == model.ForLift && st.Line() == nil
-	return isUnsettled && claim > 0 && !st.Refund.IsRounding() && st.Because != LapseChanged && !p.Own.isRelative
+	return isUnsettled && st.Refund.Claim > 0 && !st.Refund.IsRounding() && st.Because != LapseChanged && !p.Own.isRelative
 }
 
 // AsksForTopUp reports whether to ask the resident who is viewing the pledge to accept or decline a top-up (补交), the

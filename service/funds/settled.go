@@ -41,11 +41,15 @@ type SettledLine struct {
 	IsPaused  bool
 	RefundDue quantity.Fen // the refund that can be entered now; only in the confirmed settlement
 	Leaving   quantity.Fen // the refunds that await their second check; likewise
+	Reversing quantity.Fen // the receipts whose reversal awaits its second check; likewise
 }
 
 // Balance returns the party's share in a lift's final account (结算), less what it has paid. A positive result is still
 // to be paid (应补), and a negative one is to be refunded (应退).
 func (l *SettledLine) Balance() quantity.Fen { return l.Part - l.Paid }
+
+// Claim returns the refund that is owed to the party, less its refunds and reversals that await their second check.
+func (l *SettledLine) Claim() quantity.Fen { return max(-l.Balance()-l.Leaving-l.Reversing, 0) }
 
 // Requested returns the top-up (补交) that a lift's settlement asks of a home: its settled share of the cost, less what
 // it has already committed to pay. It returns 0 if IsPaused is set.
@@ -336,8 +340,9 @@ func (s *Service) checkBalancePayment(tx *gorm.DB, p *PledgeView, v *model.Vouch
 	if err != nil {
 		return err
 	}
-	left := max(p.Standing.StillToCome(), p.Standing.lateBalance()) - sumParts(entered)
-	if left = min(left, p.RoomFor(v.Source)-amountFrom(entered, v.Source)); v.Amount > left {
+	left := max(p.Standing.StillToCome(), p.Standing.lateBalance()) + p.Standing.reopening() - sumParts(entered)
+	room := p.RoomFor(v.Source) + p.Standing.Reversing[v.Source] - amountFrom(entered, v.Source)
+	if left = min(left, room); v.Amount > left {
 		return ErrAbovePledge.WithExtra("at_most_fen", int64(max(left, 0))).
 			WithDetail("登记的金额超过结算后应补的金额")
 	}

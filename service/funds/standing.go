@@ -12,6 +12,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/payout"
 	"gongdi/service/lifts"
 )
 
@@ -51,8 +52,9 @@ type PledgeState struct {
 	Received  quantity.Fen // the amount received, before refunds
 	Refunded  quantity.Fen
 	BySource  map[model.Source]quantity.Fen // the amounts received, less refunds
-	RefundDue quantity.Fen                  // the refund payable now, e.g. on an ended or overpaid pledge
+	RefundDue quantity.Fen                  // the refund that can be entered now, e.g. on an ended or overpaid pledge
 	Leaving   map[model.Source]quantity.Fen // the refunds that await their second check
+	Reversing map[model.Source]quantity.Fen // the receipts whose reversal awaits its second check
 	LapsesIf  []Lapse
 	Because   Lapse // the reason, if a lift pledge has lapsed
 	Ended     bool  // withdrawn, lapsed or superseded: no more money may be received, except a settlement's balance
@@ -73,6 +75,19 @@ func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLi
 
 // SumLeaving returns the total of the refunds that await their second check.
 func (s PledgeState) SumLeaving() quantity.Fen { return sumFen(s.Leaving) }
+
+// SumReversing returns the total of the receipts whose reversal awaits its second check.
+func (s PledgeState) SumReversing() quantity.Fen { return sumFen(s.Reversing) }
+
+// reopening returns how much more will be open on the pledge once the reversals of its receipts are booked. The right
+// payment can be entered against it meanwhile.
+func (s PledgeState) reopening() quantity.Fen {
+	if s.Ended && s.Settled == nil {
+		return 0
+	}
+	overpaid := max(s.Received-s.Refunded-s.Pledged, 0)
+	return max(s.SumReversing()-overpaid, 0)
+}
 
 // isOver reports whether a pledge (认缴) has ended or has the status StatusRefunded. A full refund alone does not give a
 // signed lift share that status. Nor is the status final: if the pledge has not ended, a new payment makes it valid
@@ -194,7 +209,7 @@ type sums struct {
 
 	arriving, arrivingInKind quantity.Fen // receipts that await their second check: all, and those for labour or goods
 
-	leaving map[model.Source]quantity.Fen // refunds that await their second check
+	leaving, reversing map[model.Source]quantity.Fen // refunds and reversals of receipts that await their second check
 }
 
 // computePledgeState computes a pledge's status and amounts from its payments and refunds. A lift share that a home has
@@ -202,7 +217,7 @@ type sums struct {
 // a full refund, unless the home promises a collection's amount anew: the refund ended its earlier promise.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, Leaving: got.leaving,
-		Pledged: sumParts(parts), LapsesIf: lapsesIf(p)}
+		Reversing: got.reversing, Pledged: sumParts(parts), LapsesIf: lapsesIf(p)}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	if state != nil && state.IsSuspended() { // even an ended pledge can have a settled balance
@@ -227,23 +242,25 @@ func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planSt
 	default:
 		st.Status = StatusPledged
 	}
+	st.RefundDue = max(st.RefundDue-st.SumLeaving()-st.SumReversing(), 0)
 	return st
 }
 
-const sumsOfPledges = "SELECT l.pledge_id, l.source, 0 AS arriving, 0 AS leaving, " + movedOf +
+const sumsOfPledges = "SELECT l.pledge_id, l.source, 0 AS arriving, 0 AS leaving, 0 AS reversing, " + movedOf +
 	` AND l.pledge_id IN ? GROUP BY l.pledge_id, l.source
 UNION ALL SELECT pledge_id, source, CASE kind WHEN 'receipt' THEN amount ELSE 0 END,
-CASE kind WHEN 'refund' THEN amount ELSE 0 END, 0, 0, 0 FROM vouchers
-WHERE pledge_id IN ? AND +stage = 'entered' AND kind IN ('receipt', 'refund')`
+CASE kind WHEN 'refund' THEN amount ELSE 0 END, CASE kind WHEN 'reversal' THEN amount ELSE 0 END, 0, 0, 0
+FROM vouchers v WHERE pledge_id IN ? AND +stage = 'entered' AND (kind = 'receipt' OR ` + payout.IsOutflow + ")"
 
 func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 	var rows []struct {
-		PledgeID string
-		Source   model.Source
-		In       quantity.Fen
-		Refunded quantity.Fen
-		Arriving quantity.Fen
-		Leaving  quantity.Fen
+		PledgeID  string
+		Source    model.Source
+		In        quantity.Fen
+		Refunded  quantity.Fen
+		Arriving  quantity.Fen
+		Leaving   quantity.Fen
+		Reversing quantity.Fen
 	}
 	out := map[string]sums{}
 	for some := range slices.Chunk(ids, store.IDsAtOnce) {
@@ -258,10 +275,12 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		if s.net == nil {
 			s.net = map[model.Source]quantity.Fen{}
 			s.leaving = map[model.Source]quantity.Fen{}
+			s.reversing = map[model.Source]quantity.Fen{}
 		}
 		s.in, s.back = s.in+r.In, s.back+r.Refunded
 		s.arriving += r.Arriving
 		s.leaving[r.Source] += r.Leaving
+		s.reversing[r.Source] += r.Reversing
 		if r.Source == model.InKind {
 			s.arrivingInKind += r.Arriving
 		}

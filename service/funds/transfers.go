@@ -11,35 +11,44 @@ import (
 	"gongdi/model/quantity"
 )
 
-// prepareLiftBooking runs before v, a refund or a reversal (冲销), is booked in a lift's ledger. It validates a refund
-// once more. The ledger keeps a balance for each source of money, and the balance of v's source may be too low to pay a
-// refund that is due, or to reverse a receipt. In that case money is transferred from the other sources. For a
-// reversal, that is at most what was earlier transferred out of v's source.
+// prepareLiftBooking runs before the outflow v is booked in a lift's ledger. It validates a refund again. The ledger
+// keeps a balance for each source of money, and v's source may be unable to pay v. Money is then transferred from the
+// other sources:
+//   - for a refund that is due, as much as it needs;
+//   - for an expense, at most what waiting refunds take from v's source, because they would have had it transferred;
+//   - for the reversal (冲销) of a receipt, at most what was earlier transferred out of v's source.
 func (s *Service) prepareLiftBooking(tx *gorm.DB, v *model.Voucher, checkedBy string) error {
-	if v.PurposeType != model.ForLift || v.PledgeID == "" || v.Kind == model.Receipt {
+	if v.PurposeType != model.ForLift {
 		return nil
 	}
-	a, err := s.ReadLiftAccount(tx, v.PurposeID)
+	a, err := s.readAccountAround(tx, v)
 	if err != nil {
 		return err
 	}
-	paper := *v
-	paper.CheckedBy = checkedBy
-	if v.Kind == model.Refund {
-		if isDue, err := a.checkRefund(v, 0); !isDue {
+	most := a.free.held[v.Source]
+	switch v.Kind {
+	case model.Refund:
+		if isDue, err := a.checkRefund(v); !isDue {
 			return err
 		}
-		return s.transferFor(tx, a, fenBySource{v.Source: v.Amount}, &paper)
+		most = v.Amount
+	case model.Expense:
+		for _, other := range a.listOutflows() {
+			if other.Kind == model.Refund && other.Source == v.Source {
+				most += other.Amount
+			}
+		}
+	default:
+		transferred, err := store.Value[quantity.Fen](tx, "the transfers of lift plan "+v.PurposeID, transferredOut,
+			v.PurposeID, v.Source)
+		if err != nil {
+			return err
+		}
+		most += transferred
 	}
-	first, err := voucherOf(tx, voucherByID, v.Reverses)
-	if err != nil || first.Kind != model.Receipt {
-		return err
-	}
-	var transferred quantity.Fen
-	if err := tx.Raw(transferredOut, v.PurposeID, v.Source).Scan(&transferred).Error; err != nil {
-		return fmt.Errorf("add up the transfers of lift plan %s: %w", v.PurposeID, err)
-	}
-	return s.transferFor(tx, a, fenBySource{v.Source: min(v.Amount, a.held[v.Source]+transferred)}, &paper)
+	paper := *v
+	paper.CheckedBy = checkedBy
+	return s.transferFor(tx, a.free, fenBySource{v.Source: min(v.Amount, most)}, &paper)
 }
 
 const transferredOut = `SELECT COALESCE(SUM(l.credit - l.debit), 0) FROM ledger_lines l
@@ -82,17 +91,19 @@ func (s *Service) BookSettlementTransfers(tx *gorm.DB, before *LiftAccount,
 func (s *Service) transferFor(tx *gorm.DB, a *LiftAccount, needed fenBySource, paper *model.Voucher) error {
 	due := a.sumRefundsDue()
 	maps.Copy(due, needed)
+	held := maps.Clone(a.held)
 	for _, kept := range []fenBySource{due, needed} {
 		for _, to := range model.SourceOrder {
 			for _, from := range model.SourceOrder {
-				fen := min(needed[to]-a.held[to], a.held[from]-kept[from])
-				if fen <= 0 || from == to {
+				fen := min(needed[to]-held[to], held[from]-kept[from])
+				if fen <= 0 || from == to || needed[to] <= 0 {
 					continue
 				}
 				if err := s.bookTransfer(tx, paper, from, to, fen); err != nil {
 					return err
 				}
-				a.held[from], a.held[to] = a.held[from]-fen, a.held[to]+fen
+				held[from] -= fen
+				held[to] += fen
 			}
 		}
 	}

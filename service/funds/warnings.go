@@ -50,9 +50,6 @@ func (s *Service) ListWarnings(ctx context.Context, v *model.Voucher) ([]Expense
 	return s.listWarnings(s.DB.Read(ctx), v)
 }
 
-const otherExpensesEntered = `SELECT COALESCE(SUM(amount), 0) FROM vouchers WHERE purpose_type = 'lift'
-AND purpose_id = ? AND kind = 'expense' AND stage = 'entered' AND source <> 'in_kind' AND id <> ?`
-
 func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning, error) {
 	if v.Kind != model.Expense || v.Stage != model.VoucherEntered || v.Source == model.InKind {
 		return nil, nil
@@ -60,26 +57,21 @@ func (s *Service) listWarnings(tx *gorm.DB, v *model.Voucher) ([]ExpenseWarning,
 	if v.PurposeType != model.ForLift {
 		return listEstateWarnings(tx, v)
 	}
-	a, err := s.ReadLiftAccount(tx, v.PurposeID)
+	a, err := s.readAccountAround(tx, v)
 	if err != nil {
 		return nil, err
 	}
-	var others quantity.Fen
-	if err := tx.Raw(otherExpensesEntered, v.PurposeID, v.ID).Scan(&others).Error; err != nil {
-		return nil, fmt.Errorf("add up the expenses entered for lift plan %s: %w", v.PurposeID, err)
-	}
+	others := sumFen(a.free.spent) - sumFen(a.spent)
 	ofWorks, err := a.warnOfWorks(tx, others+v.Amount)
-	return append(a.warnOfDecision(v.Amount, others), ofWorks...), err
+	return append(a.free.warnOfDecision(v.Amount), ofWorks...), err
 }
 
-// warnOfDecision returns warnings about a new expense from a lift's account. It warns if the expense uses money that is
-// owed as refunds, or if the lift is suspended because its vote is challenged. It also warns if the lift plan has
-// ended, unless a valid settlement (结算) has enough unpaid bills to account for the spending. others is the sum of the
-// other expenses that await their second check (复核).
-func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarning {
-	// Count the other expenses only as far as the account could pay them on top of this one.
-	others = max(min(others, a.SumHeld()-amount), 0)
-	taken := a.sumRefundableAfter(others) - a.sumRefundableAfter(others+amount)
+// warnOfDecision returns warnings about a new expense from a lift's account, whose other outflows must be deducted. It
+// warns if the expense uses money that is owed as refunds, or if the lift is suspended because its vote is challenged.
+// It also warns if the lift plan has ended, unless a valid settlement (结算) has enough unpaid bills to account for the
+// spending.
+func (a *LiftAccount) warnOfDecision(amount quantity.Fen) []ExpenseWarning {
+	taken := a.sumRefundableAfter(0) - a.sumRefundableAfter(amount)
 	if a.IsSuspended() {
 		return append(warnOfRefunds("", taken), warnOfChallenge("加装电梯的"))
 	}
@@ -87,7 +79,7 @@ func (a *LiftAccount) warnOfDecision(amount, others quantity.Fen) []ExpenseWarni
 		return warnOfRefunds("", taken)
 	}
 	ended := model.LiftEndWords[a.End()] + "。"
-	if taken == 0 && (a.Current() == nil || others+amount > a.unpaidBills()) {
+	if taken == 0 && (a.Current() == nil || amount > a.unpaidBills()) {
 		return []ExpenseWarning{{Code: "lift_ended", Message: ended + "请核实这笔支出确应支付，并办理结算。"}}
 	}
 	return warnOfRefunds(ended, taken)

@@ -52,6 +52,7 @@ var layers = [][]string{
 	{"service/voting/doors"},
 	{"service/voting"},
 	{"service/lifts", "service/schemes", "service/committees", "service/system/practice"},
+	{"service/funds/payout"},
 	{"service/funds/dues", "service/waiting"},
 	{"service/funds"},
 	{"service/funds/bank", "service/funds/collection", "service/funds/settlement"},

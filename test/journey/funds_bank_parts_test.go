@@ -101,3 +101,16 @@ func TestABankTransferThatWasDividedByHandIsKnown(t *testing.T) {
 		}
 	})
 }
+
+func TestABankListSaysThatACollectionsHomeCanPayTooMuch(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(0, 1200_00, "cash")).Want(200)
+		row := []any{c.day, 1000, nil, "测试甲", c.ofHome(0, "remit_code"), "B2027000000001"}
+		list := c.Upload(c.clerk, bankLists, "bank.xlsx", workbook(t, bankHeads, row)).Want(201)
+		if list.At("items", 0, "candidates", 0, "may_exceed") != true || list.Number("items", 0, "candidates", 0, "left_fen") != 0 {
+			t.Errorf("%s", list.Raw)
+		}
+	})
+}

@@ -197,6 +197,7 @@ func TestAGiftIsNotRefundedAfterItsReceiptIsReversed(t *testing.T) {
 		c.reverse(mistaken).Want(200)
 
 		c.check(tooMuch).Code(409, "above_received")
+		c.rejectVoucher(tooMuch).Want(200)
 		c.check(rest).Want(200)
 		wantAt(t, c.Get(c.clerk, gift), 100_00, "refunded_fen")
 		wantAt(t, c.Get(c.clerk, staffAPI+"ledger?purpose_type=estate&purpose_id="+c.estateID), 500_00, "balances", "cash")

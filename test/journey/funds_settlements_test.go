@@ -124,12 +124,15 @@ func TestALateSubsidyIsSettled(t *testing.T) {
 		l.wantTasks("lifts_unsettled")
 		l.settle(0, -18_000, -27_000, -45_000)
 		entered := l.enter(l.pledges[0], "refunds", "cash", 18_000).Want(201)
-		l.check(l.Post(l.clerk, "/api/v1/staff/receipts/"+typo+"/reverse", map[string]any{"reason": "录错"}).Want(200)).Want(200)
+		reversal := l.Post(l.clerk, "/api/v1/staff/receipts/"+typo+"/reverse", map[string]any{"reason": "录错"}).Want(200)
+		l.wantRefundsDue(0, 0, 0)
+		l.check(entered).Code(409, "above_refund_due")
+		l.check(reversal).Code(409, "above_assets").Has("18,000.00 元支出、退还或冲销待复核")
+		l.rejectVoucher(entered).Want(200)
+		l.check(reversal).Want(200)
 		l.wantRefundsDue(0, 0, 0)
 		l.receive(treasury, 8_000_000, "补贴")
 		l.settle(0, -16_000, -24_000, -40_000)
-		l.check(entered).Code(409, "above_refund_due")
-		l.Post(l.colleague, "/api/v1/staff/receipts/"+entered.Text("id")+"/reject", map[string]any{"reason": "多了"}).Want(200)
 		book := l.ledger()
 		if book.Number("balances", "cash") != 8_000_000 || book.Number("overview", "out_fen") != 40_000_000 ||
 			book.Number("overview", "in_fen") != 48_000_000 || book.Text("items", len(book.Items("items"))-1, "kind") != "transfer" {

@@ -105,6 +105,7 @@ type AskedHomeBody struct {
 	Arriving   quantity.Fen   `json:"arriving_fen" doc:"the total of the receipts that await the second check"`
 	Unpaid     quantity.Fen   `json:"unpaid_fen" doc:"asked_fen less received_fen and arriving_fen, at least 0; this amount is not a debt"`
 	Leaving    quantity.Fen   `json:"leaving_fen" doc:"the total of the refunds that await the second check"`
+	Reversing  quantity.Fen   `json:"reversing_fen,omitempty" doc:"the total of the receipts whose reversal awaits the second check"`
 	Refunded   quantity.Fen   `json:"refunded_fen" doc:"the amount refunded to the home from the money left when the collection ended"`
 	RefundDue  quantity.Fen   `json:"refund_due_fen" doc:"the refund payable now: an overpayment or, after the collection has ended, the home's part of the remaining money"`
 	PledgeID   string         `json:"pledge_id,omitempty" doc:"the id that the home's pledge has or will have; omitted while the collection is a draft"`
@@ -128,7 +129,7 @@ func NewAskedHomeBody(h dues.AskedHome) AskedHomeBody {
 		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
 		Refunded: h.Refunded, RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
 		Claim: h.Claim, AreaChanged: h.AreaChanged, Declined: h.IsDeclined(), SaidPaidOn: h.SaidPaidOn,
-		MayPayLate: h.MayPayLate(),
+		MayPayLate: h.MayPayLate(), Reversing: h.Reversing,
 	}
 	if h.IsDeclineNoted() {
 		body.NotedAt = h.NotedAt

@@ -53,7 +53,7 @@ type PledgeBody struct {
 	Received    quantity.Fen       `json:"received_fen"`
 	Refunded    quantity.Fen       `json:"refunded_fen"`
 	ToCome      quantity.Fen       `json:"to_come_fen" doc:"the amount that may still be received; 0 for a pledge that has ended, unless a settlement (结算) asks for more"`
-	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); leaving_fen is deducted"`
+	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); expenses, refunds and reversals that await their second check are deducted"`
 	OnlyIf      *OnlyIfBody        `json:"only_if,omitempty"`
 	LapsesWhen  []funds.Lapse      `json:"lapses_when" enum:"@lapse"`
 	Because     funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
@@ -76,6 +76,7 @@ type PledgeBody struct {
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the lift's settlement (结算) with the home's balance; amount_fen then normally follows the home's part of the cost, up to what the home has agreed to or paid"`
 
 	Leaving          quantity.Fen `json:"leaving_fen,omitempty" doc:"the total of the refunds that await the second check"`
+	Reversing        quantity.Fen `json:"reversing_fen,omitempty" doc:"the total of the receipts whose reversal awaits the second check"`
 	AwaitsSettlement bool         `json:"awaits_settlement,omitempty" doc:"true if the lift has ended with money spent and is not settled yet, so that the refund is an estimate"`
 
 	Gift  bool              `json:"gift,omitempty" doc:"true if the pledge is a personal gift (捐资), which stays with its giver when the home is sold"`
@@ -121,14 +122,14 @@ type PartBody struct {
 // Pledge converts a pledge to its response body.
 func Pledge(p funds.PledgeView) PledgeBody {
 	st := p.Standing
-	claim, due := p.OpenRefund()
 	b := PledgeBody{
 		ID: p.ID, Status: st.Status, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID},
 		Version:     p.PlanVersion,
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.ContributorName},
 		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
-		ToCome: st.StillToCome(), RefundDue: due, Leaving: st.SumLeaving(), AwaitsSettlement: st.Refund.AwaitsSettlement,
-		Claim: claim, Settlement: ownSettlement(st.Settlement, st.Line()),
+		ToCome: st.StillToCome(), RefundDue: st.RefundDue, Leaving: st.SumLeaving(),
+		Reversing: st.SumReversing(), AwaitsSettlement: st.Refund.AwaitsSettlement,
+		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
 		Owed: st.Owed(), NotAsked: st.NotAsked,
 		LapsesWhen: st.LapsesIf, Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
@@ -143,7 +144,7 @@ func Pledge(p funds.PledgeView) PledgeBody {
 	}
 	for _, part := range p.ListPartsInUse() {
 		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Received: st.BySource[part.Source],
-			RefundDue: max(st.Refund.BySource[part.Source]-st.Leaving[part.Source], 0)})
+			RefundDue: st.Refund.BySource[part.Source]})
 	}
 	if p.Most != nil || p.LeastHomes != nil {
 		b.OnlyIf = &OnlyIfBody{Most: p.Most, Homes: p.LeastHomes}

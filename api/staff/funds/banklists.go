@@ -95,7 +95,7 @@ type bankCandidateBody struct {
 	Sure        bank.Certainty           `json:"sure" enum:"@certainty"`
 	Reasons     []bank.Reason            `json:"reasons" enum:"@bank_reason"`
 
-	MayExceed bool `json:"may_exceed,omitempty" doc:"true for a lift share, for which above_share allows more than left_fen"`
+	MayExceed bool `json:"may_exceed,omitempty" doc:"true if more than left_fen can be entered: for a home in a collection, and with above_share for a lift share"`
 }
 
 type bankListAnswer struct {
@@ -184,7 +184,7 @@ func newBankCandidateBody(c bank.Candidate) bankCandidateBody {
 	return bankCandidateBody{
 		PledgeID: p.ID, Purpose: fundbody.PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, Source: c.Source,
 		Left: c.Left, Sure: c.Sure, Reasons: c.Reasons, Collection: p.CollectionTitle, Estate: c.Estate,
-		MayExceed: p.IsLiftShare(),
+		MayExceed: p.IsLiftShare() || p.CollectionID != "",
 		Contributor: fundbody.ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label,
 			Name: p.ContributorName},
 	}

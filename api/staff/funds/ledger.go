@@ -193,6 +193,7 @@ func (h *handlers) registerLedger(a *api.API) {
 type ledgerBody struct {
 	api.List[ledgerItem]
 	Balances map[string]quantity.Fen `json:"balances" doc:"the remaining money in fen, by source; labour and goods have no balance"`
+	Payable  map[string]quantity.Fen `json:"payable,omitempty" doc:"if one lift or estate is requested: the balances less the expenses, refunds and reversals that await their second check"`
 	Overview *fundbody.OverviewBody  `json:"overview,omitempty" doc:"if one lift or estate is requested: the amounts pledged and the amounts received"`
 	Purpose  *ledgerPurpose          `json:"purpose,omitempty" doc:"if one lift or estate is requested: its name and location"`
 
@@ -225,6 +226,7 @@ type ledgerItem struct {
 	Ground      model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground"`
 	Reverses    string             `json:"reverses,omitempty"`
 	Reversed    bool               `json:"reversed" doc:"true if the entry has been reversed (冲销)"`
+	Reversing   bool               `json:"reversing,omitempty" doc:"true if the entry's reversal awaits its second check"`
 	EnteredBy   string             `json:"entered_by"`
 	CheckedBy   string             `json:"checked_by"`
 	Enterer     api.StaffName      `json:"entered_staff"`
@@ -238,8 +240,8 @@ func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
 		Note: b.Note, Payee: b.Payee, PledgeID: b.PledgeID, Contributor: b.Contrib, Name: b.CalledBy,
 		PropertyID: b.PropertyID, Label: b.Label, MotionID: b.MotionID,
 		Ground: b.Ground, Reverses: b.Reverses, Reversed: b.Stage == model.VoucherReversed, EnteredBy: b.EnteredBy,
-		CheckedBy: b.CheckedBy,
-		Enterer:   api.StaffName{ID: b.EnteredBy}, Checker: api.StaffName{ID: b.CheckedBy},
+		CheckedBy: b.CheckedBy, Reversing: b.Reversing,
+		Enterer: api.StaffName{ID: b.EnteredBy}, Checker: api.StaffName{ID: b.CheckedBy},
 	}
 }
 
@@ -283,6 +285,9 @@ func (h *handlers) showLedger(ctx context.Context, in *struct {
 	if p != nil {
 		o, err := h.Funds.OverviewOf(ctx, f.Purpose)
 		if err != nil {
+			return nil, err
+		}
+		if body.Payable, err = h.Funds.ReadPayable(ctx, f.Purpose); err != nil {
 			return nil, err
 		}
 		view := fundbody.Overview(o)

@@ -39,7 +39,7 @@ type waitingAccountBody struct {
 	Purpose   fundbody.PurposeBody  `json:"purpose"`
 	Label     string                `json:"label" doc:"the name of the lift or estate that the money is for"`
 	Account   *fundbody.AccountBody `json:"account"`
-	DueOn     quantity.Date         `json:"due_on" format:"date"`
+	DueOn     quantity.Date         `json:"due_on,omitempty" format:"date"`
 	EnteredAt time.Time             `json:"entered_at"`
 	Enterer   api.StaffName         `json:"entered_staff"`
 	MayCheck  bool                  `json:"may_check,omitempty" doc:"in the list of waiting accounts: true if the caller did not enter this account"`
@@ -88,7 +88,7 @@ func (h *handlers) namePayAccount(ctx context.Context, in *struct {
 	PurposeQuery
 	Body struct {
 		Account fundbody.AccountBody `json:"account"`
-		DueOn   quantity.Date        `json:"due_on" format:"date" doc:"the date by which the money is due"`
+		DueOn   quantity.Date        `json:"due_on,omitempty" format:"date" doc:"the date by which the money is due; required for a lift. A collection has its own, and an estate's other pledges keep theirs if it is omitted"`
 	}
 }) (*api.Body[payAccountBody], error) {
 	p, err := h.findPurpose(ctx, in.PurposeQuery)

@@ -72,13 +72,14 @@ type settledPartyBody struct {
 	fundbody.SettledLineBody
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"in the settlement that is in effect: the refund that can be entered now"`
 	Leaving   quantity.Fen `json:"leaving_fen,omitempty" doc:"in the settlement that is in effect: the refunds that await their second check"`
+	Reversing quantity.Fen `json:"reversing_fen,omitempty" doc:"in the settlement that is in effect: the receipts whose reversal awaits its second check"`
 	Files     []string     `json:"file_ids,omitempty" doc:"the ids of the scans of the home's answers to top-ups (补交)"`
 }
 
 func newSettlementBody(s *funds.Settlement, scans map[string][]string) settlementBody {
 	show := func(l funds.SettledLine) settledPartyBody {
 		b := settledPartyBody{PledgeID: l.PledgeID, Label: l.Label, SettledLineBody: fundbody.SettledLine(&l),
-			RefundDue: l.RefundDue, Leaving: l.Leaving}
+			RefundDue: l.RefundDue, Leaving: l.Leaving, Reversing: l.Reversing}
 		if !l.Outside {
 			b.PropertyID = l.ID
 		}
@@ -105,9 +106,10 @@ type settlementsBody struct {
 	api.List[settlementBody]
 	Current    *settlementBody `json:"current,omitempty" doc:"the confirmed settlement, even if it is outdated, with the payments made up to today"`
 	Held       quantity.Fen    `json:"held_fen" doc:"the money in the lift's account"`
+	Payable    quantity.Fen    `json:"payable_fen" doc:"held_fen less the expenses, refunds and reversals that await their second check"`
 	Unpaid     quantity.Fen    `json:"unpaid_fen" doc:"the suggested amount of unpaid bills for the next settlement"`
 	Bookings   int             `json:"bookings"`
-	Waiting    int             `json:"waiting" doc:"the number of vouchers that are not checked yet, and so count in no settlement"`
+	Waiting    int             `json:"waiting" doc:"the number of vouchers that are not checked yet; no settlement can be confirmed until it is 0"`
 	GivenUp    bool            `json:"given_up"`
 	End        model.LiftEnd   `json:"ended,omitempty" enum:"withdrawn,vote_ended,vote_lost,other_variant"`
 	EndWords   string          `json:"ended_words,omitempty"`
@@ -128,7 +130,7 @@ func (h *handlers) listSettlements(ctx context.Context, plan *model.LiftPlan,
 	}
 	body := settlementsBody{
 		List: api.AllOf(found.All, func(s *funds.Settlement) settlementBody { return newSettlementBody(s, nil) }),
-		Held: found.Held, Unpaid: found.Unpaid, Bookings: found.Bookings, Waiting: found.Waiting,
+		Held: found.Held, Payable: found.Payable, Unpaid: found.Unpaid, Bookings: found.Bookings, Waiting: found.Waiting,
 		GivenUp: found.End == model.LiftEndWithdrawn, End: found.End, EndWords: model.LiftEndWords[found.End],
 	}
 	if found.Current != nil {

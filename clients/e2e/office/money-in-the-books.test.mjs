@@ -13,7 +13,7 @@ const { asClerk, dayAhead } = made
 const at = deskOf('street', 'community')
 const asColleague = async (method, path, body) => ask(method, '/staff' + path, body, await office('community'))
 const pageOf = (plan) => `/lifts/${plan.unit_id}?plan=${plan.id}`
-const ACCOUNT = { 户名: '共管户', 开户行: '测试银行', 账号: '6200000000000001', 交款期限: dayAhead(20) }
+const ACCOUNT = { 户名: '共管户', 开户行: '测试银行', 账号: '6200000000000001' }
 
 async function bookAll(purposeId) {
   const { items } = await asColleague('GET', '/receipts?purpose_id=' + purposeId)
@@ -30,8 +30,8 @@ async function signedLift() {
 }
 
 /** Names the account in the open form, and has the colleague check it on the same page. */
-async function nameAndCheckAccount(clerk, address, picture) {
-  await fill(clerk.page, ACCOUNT)
+async function nameAndCheckAccount(clerk, address, picture, more = {}) {
+  await fill(clerk.page, { ...ACCOUNT, ...more })
   await clerk.send('提交复核')
   await clerk.page.getByText('尚未核对，住户看不到').waitFor()
   assert.ok(clerk.page.url().endsWith(address))
@@ -47,7 +47,7 @@ test('too much and a second payment are booked, and their refunds are offered on
   const clerk = await at('street', pageOf(plan) + '&do=collect_payments')
   const { page, click, send } = clerk
   await page.getByRole('link', { name: '登记收款账户' }).click()
-  await nameAndCheckAccount(clerk, pageOf(plan), 'lift-account-check')
+  await nameAndCheckAccount(clerk, pageOf(plan), 'lift-account-check', { 交款期限: dayAhead(20) })
   await typeDoor(page, '101')
   await page.keyboard.type('60149.18')
   await findEntry(page).getByLabel('确实收了 60,149.18 元').check()

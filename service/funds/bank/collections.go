@@ -43,7 +43,8 @@ func (o *openPledges) addAskedHomes(db *gorm.DB, collections payableCollections,
 		if c.EndedAt != nil && !h.MayPayLate() {
 			continue
 		}
-		p := &openPledge{PledgeView: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: h.Unpaid(),
+		open := max(h.Asked-h.Received+h.Reversing-h.Arriving, 0)
+		p := &openPledge{PledgeView: funds.NewHomePledge(c, h.ID, h.PropertyID, h.Label), whole: open,
 			left: map[model.Source]quantity.Fen{}, home: readLabel(h.Label)}
 		p.Parts = []model.PledgePart{{Source: model.Cash, Amount: h.Asked}}
 		o.addPledge(p)

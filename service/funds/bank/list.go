@@ -359,11 +359,12 @@ func (s *Service) addOpenPledges(db *gorm.DB, to *openPledges, rows []model.Pled
 	for i := range all {
 		p := &openPledge{PledgeView: &all[i], left: map[model.Source]quantity.Fen{}, home: readLabel(all[i].Label)}
 		for _, part := range p.Parts {
-			p.left[part.Source] = max(p.RoomFor(part.Source)-waits[p.ID+string(part.Source)], 0)
+			room := p.RoomFor(part.Source) + p.Standing.Reversing[part.Source]
+			p.left[part.Source] = max(room-waits[p.ID+string(part.Source)], 0)
 			p.whole += p.left[part.Source]
 		}
 		if p.Standing.Settled != nil {
-			p.whole = min(p.whole, p.Standing.StillToCome())
+			p.whole = min(p.whole, p.Standing.StillToCome()+p.Standing.SumReversing())
 		}
 		if p.Standing.Ended && p.Standing.Settled == nil {
 			p.whole = 0

@@ -9,6 +9,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/funds/payout"
 )
 
 // Receipt is an entered or booked voucher that covers all or part of a bank transaction.
@@ -42,7 +43,9 @@ func (all Receipts) Stage() model.VoucherStage {
 }
 
 const (
-	isStanding      = "+v.stage IN ('entered', 'booked')"
+	// isStanding is the SQL condition that receipt v covers its payment. One that is being reversed does not, so that the
+	// payment can be entered for the right home meanwhile.
+	isStanding      = "+v.stage IN ('entered', 'booked') AND NOT " + payout.IsBeingReversed
 	receiptColumns  = "SELECT v.id, v.pledge_id, v.reference, v.stage, v.amount, v.area_code, p.label"
 	receiptsOfLists = receiptColumns + `, b.movement_id FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
 JOIN pledges p ON p.id = v.pledge_id WHERE b.movement_id IN ? AND ` + isStanding + " ORDER BY v.id"

@@ -4,6 +4,7 @@
 package collection
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -135,6 +136,9 @@ func (s *Service) prepareDraft(tx *gorm.DB, caller model.Caller, c *model.Collec
 	case c.Basis != collect.PerM2 && c.Amount%c.Unit() != 0:
 		return fault.InvalidField("body.amount_fen", "按整元收的，每户金额或筹资总额不能带角、分")
 	}
+	if err := funds.CheckYear("body.due_on", c.DueOn); err != nil {
+		return err
+	}
 	c.EstateID, c.AreaCode = estate.ID, estate.AreaCode
 	homes, err := dues.ListHomesInScope(tx, c)
 	if err != nil {
@@ -203,6 +207,9 @@ func (s *Service) ExtendCollection(ctx context.Context, caller model.Caller, of 
 		if due <= c.DueOn || due < quantity.DateOf(s.Now()) {
 			return fault.InvalidField("body.due_on", "新的期限应晚于原期限，且不早于今天")
 		}
+		if err := funds.CheckYear("body.due_on", due); err != nil {
+			return err
+		}
 		c.DueOn = due
 		if err := tx.Save(c).Error; err != nil {
 			return err
@@ -229,6 +236,9 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 		if c.Stage != model.CollectionOpen {
 			return funds.ErrCollectionNotOpen
 		}
+		if isWaiting, err := dues.HasUncheckedVouchers(tx, c); err != nil || isWaiting {
+			return cmp.Or[error](err, ErrUncheckedVouchers)
+		}
 		now := s.Now()
 		c.Stage, c.EndedAt, c.EndReason = stage, &now, reason
 		c.PausedBy = ""
@@ -239,9 +249,6 @@ func (s *Service) EndCollection(ctx context.Context, caller model.Caller, of *mo
 		homes, _, err := dues.ListAskedHomes(tx, c)
 		if err != nil {
 			return err
-		}
-		if slices.ContainsFunc(homes, func(h dues.AskedHome) bool { return h.Arriving+h.Leaving > 0 }) {
-			return ErrUncheckedVouchers
 		}
 		if err := s.endPromises(tx, c, homes); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
+	"gongdi/service/funds/payout"
 )
 
 // HomeMoney holds a home's payments to a collection (筹资) and its refunds.
@@ -16,6 +17,7 @@ type HomeMoney struct {
 	Refunded  quantity.Fen // booked refunds of the money left when the collection ended
 	Arriving  quantity.Fen // receipts that await their second check
 	Leaving   quantity.Fen // refunds that await their second check
+	Reversing quantity.Fen // booked receipts whose reversal awaits its second check
 	RefundDue quantity.Fen // the refund that can be entered now
 	Claim     quantity.Fen // RefundDue plus the overpayment that the collection cannot refund yet
 
@@ -28,14 +30,18 @@ type SourcePayment struct {
 	Source   model.Source
 	Asked    quantity.Fen // the amount asked of the home, over all sources
 	Returned quantity.Fen // refunds made while the collection was running
+	Reversed quantity.Fen // reversed receipts, which count in no other sum
 	HomeMoney
 
 	overpaid quantity.Fen // this source's part of the amount that the home paid above the amount asked
 }
 
+// paidIn returns the payments that are not being reversed.
+func (m *HomeMoney) paidIn() quantity.Fen { return m.Received - m.Reversing }
+
 // Held returns how much of a home's payments from this funding source has not been given back: the booked payments less
-// the refunds. Refunds that still await a second person's check (复核) are subtracted too.
-func (p *SourcePayment) Held() quantity.Fen { return p.Received - p.Refunded - p.Leaving }
+// the refunds. Refunds and reversals that still await a second person's check (复核) are subtracted too.
+func (p *SourcePayment) Held() quantity.Fen { return p.paidIn() - p.Refunded - p.Leaving }
 
 const (
 	isRemainder      = "EXISTS (SELECT 1 FROM collection_outlays o WHERE o.voucher_id = v.id)"
@@ -43,6 +49,8 @@ const (
 SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'booked' THEN v.amount ELSE 0 END) AS received,
 SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS arriving,
 SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS leaving,
+SUM(CASE WHEN v.kind = 'reversal' AND ` + payout.IsOutflow + ` THEN v.amount ELSE 0 END) AS reversing,
+SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'reversed' THEN v.amount ELSE 0 END) AS reversed,
 SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND ` + isRemainder + ` THEN v.amount ELSE 0 END) AS refunded,
 SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'booked' AND NOT ` + isRemainder + ` THEN v.amount ELSE 0 END) AS returned
 FROM collection_homes h JOIN vouchers v ON v.pledge_id = h.id WHERE `
@@ -68,6 +76,7 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 	for _, p := range all {
 		m.Received, m.Refunded, m.RefundDue = m.Received+p.Received, m.Refunded+p.Refunded, m.RefundDue+p.RefundDue
 		m.Arriving, m.Leaving = m.Arriving+p.Arriving, m.Leaving+p.Leaving
+		m.Reversing += p.Reversing
 		m.Claim += p.Claim
 		if p.RefundDue > 0 {
 			m.Refunds = append(m.Refunds, model.PledgePart{Source: p.Source, Amount: p.RefundDue})
@@ -80,7 +89,7 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 type Account struct {
 	Payments []*SourcePayment // payments of money only, without labour and goods
 	ByPledge map[string][]*SourcePayment
-	left     map[model.Source]quantity.Fen // the balance by source, counting unchecked expenses and refunds as paid
+	left     map[model.Source]quantity.Fen // the balance by source, as payout.Read returns it
 }
 
 // SumLeft returns the unspent balance of a fund-raising collection (筹资) over all sources of money. It is never
@@ -99,14 +108,14 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 	if err != nil {
 		return nil, err
 	}
-	earmarks, err := listEarmarks(tx, c.EstateID, without, model.VoucherBooked, model.VoucherEntered)
+	earmarks, err := listEarmarks(tx, c.EstateID, without)
 	if err != nil {
 		return nil, err
 	}
 	a := &Account{left: map[model.Source]quantity.Fen{}}
 	for _, h := range earmarks {
 		if h.CollectionID == c.ID {
-			a.left[h.Source] = h.Amount
+			a.left[h.Source] = h.Free
 		}
 	}
 	a.ByPledge = slicex.GroupBy(all, func(p *SourcePayment) string { return p.PledgeID })
@@ -126,7 +135,7 @@ func ReadAccount(tx *gorm.DB, c *model.Collection, without string) (*Account, er
 // The claim stands in full even if the collected money has been spent.
 func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 	home := SumPayments(ofHome)
-	above := home.Received - ofHome[0].Asked
+	above := home.paidIn() - ofHome[0].Asked
 	if !hasEnded {
 		above -= home.Leaving
 	}
@@ -135,7 +144,7 @@ func claimOverpayment(ofHome []*SourcePayment, hasEnded bool) {
 			continue
 		}
 		if hasEnded { // refunds count against the overpayment first
-			p.overpaid = min(above, p.Received)
+			p.overpaid = max(min(above, p.paidIn()), 0)
 			p.Claim = max(p.overpaid-p.Refunded-p.Leaving, 0)
 		} else {
 			p.overpaid = max(min(above, p.Held()), 0)
@@ -177,7 +186,7 @@ func (a *Account) shareOverpayments() error {
 		}
 		err := shareRefunds(a.Payments, a.left[source], func(p *SourcePayment) settle.Claim {
 			home := SumPayments(a.ByPledge[p.PledgeID])
-			above := min(home.Received-home.Leaving-home.RefundDue-p.Asked, p.Held())
+			above := min(home.paidIn()-home.Leaving-home.RefundDue-p.Asked, p.Held())
 			if p.Source != source || above <= 0 {
 				return settle.Claim{}
 			}

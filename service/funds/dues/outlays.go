@@ -7,48 +7,24 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/share"
+	"gongdi/service/funds/payout"
 )
 
 // ErrEarmarked means that too little money is available for a payment, for example because the rest is reserved for
 // another collection (筹资), for unchecked expenses or for refunds to homes.
 var ErrEarmarked = fault.New(fault.Conflict, "collection_money_short",
-	"可用的结余不足：各项筹资的钱分开计算，待复核的支出和应退给住户的余款不能再用")
+	"可用的结余不足：各项筹资的钱分开计算，待复核的支出、冲销和应退给住户的余款不能再用")
 
-// earmark is the money from one funding source, such as cash, that an estate's ledger reserves for one collection (筹资).
-// An empty CollectionID stands for the money outside any collection.
-type earmark struct {
-	CollectionID string
-	Source       model.Source
-	Amount       quantity.Fen
-}
-
-// SQL that computes how much of an estate's money belongs to each of its fund-raising collections (筹资). By default a
-// voucher (凭证) counts for the collection that its pledge belongs to, if any. Rows in collection_outlays override this:
-// each charges part of a voucher's amount to a named collection and funding source.
-const (
-	countedVouchers = ` LEFT JOIN pledges p ON p.id = v.pledge_id
-WHERE v.purpose_type = 'estate' AND v.purpose_id = @estate AND v.id <> @without AND v.source <> 'in_kind'
-AND (v.kind = 'receipt' AND v.stage = 'booked' OR v.kind IN ('refund', 'expense') AND v.stage IN @stages )`
-	countedOutlays = ` FROM collections c JOIN collection_outlays o ON o.collection_id = c.id AND c.estate_id = @estate
-JOIN vouchers v ON v.id = o.voucher_id` + countedVouchers
-	earmarksOfEstate = `SELECT collection_id, source, SUM(amount) AS amount FROM (
-SELECT COALESCE(p.collection_id, '') AS collection_id, v.source,
-CASE WHEN v.kind = 'receipt' THEN v.amount ELSE -v.amount END AS amount FROM vouchers v` + countedVouchers + `
-UNION ALL SELECT COALESCE(p.collection_id, ''), v.source, o.amount` + countedOutlays + `
-UNION ALL SELECT o.collection_id, o.source, -o.amount` + countedOutlays + `
-) moved GROUP BY collection_id, source ORDER BY 1, 2`
-)
-
-// listEarmarks returns how much money an estate has left, by collection (筹资) and funding source. A balance is the
-// booked receipts less the refunds and expenses whose vouchers are in one of the given stages. The argument without is
-// the id of a voucher to ignore, or empty.
-func listEarmarks(tx *gorm.DB, estateID, without string, stages ...model.VoucherStage) ([]earmark, error) {
-	args := map[string]any{"estate": estateID, "without": without, "stages": stages}
-	return store.All[earmark](tx, "the money of estate "+estateID, earmarksOfEstate, args)
+// listEarmarks returns the money that an estate can pay out, by collection (筹资) and funding source. The argument
+// without is the id of a voucher to ignore, or empty.
+func listEarmarks(tx *gorm.DB, estateID, without string) (payout.Balances, error) {
+	all, err := payout.Read(tx, payout.Scope{Type: model.ForEstate, LedgerIDs: []string{estateID}, Without: without})
+	return slices.DeleteFunc(all, func(b payout.Balance) bool { return b.Source == model.InKind }), err
 }
 
 // ReadCollection returns a collection by its id.
@@ -83,17 +59,17 @@ func ChargeCollections(tx *gorm.DB, v *model.Voucher, named string) error {
 	if len(all) == 0 || v.Source == model.InKind {
 		return nil
 	}
-	earmarks, err := listEarmarks(tx, v.EstateID, "", model.VoucherBooked, model.VoucherEntered)
+	earmarks, err := listEarmarks(tx, v.EstateID, "")
 	if err != nil {
 		return err
 	}
 	rest := v.Amount
-	var from []earmark
+	var from payout.Balances
 	for _, h := range earmarks {
 		switch {
-		case h.Source != v.Source || h.Amount <= 0:
+		case h.Source != v.Source || h.Free <= 0:
 		case h.CollectionID == "" && named == "":
-			rest -= min(rest, h.Amount)
+			rest -= min(rest, h.Free)
 		case pays[h.CollectionID]:
 			from = append(from, h)
 		}
@@ -130,10 +106,10 @@ func TakenFromRefunds(tx *gorm.DB, v *model.Voucher) (taken quantity.Fen, _ erro
 // insertOutlays records which collections (筹资) pay for v, an expense or a refund. amount is the part of v to be paid
 // from the balances listed in from, and is divided in proportion to them. It returns ErrEarmarked if they add up to
 // less than amount.
-func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []earmark) error {
+func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from payout.Balances) error {
 	weights, missing := make([]int64, len(from)), amount
 	for i, h := range from {
-		weights[i], missing = int64(h.Amount), missing-h.Amount
+		weights[i], missing = int64(h.Free), missing-h.Free
 	}
 	if missing > 0 {
 		return ErrEarmarked.WithExtra("at_most_fen", int64(v.Amount-missing))
@@ -158,33 +134,48 @@ func insertOutlays(tx *gorm.DB, v *model.Voucher, amount quantity.Fen, from []ea
 // source first. Any rest comes from the other balances, each of which keeps enough for the refunds due from it.
 func (a *Account) ChargeRemainder(tx *gorm.DB, c *model.Collection, v *model.Voucher) error {
 	own := max(min(a.left[v.Source], v.Amount), 0)
-	if err := insertOutlays(tx, v, own, []earmark{{c.ID, v.Source, own}}); err != nil {
+	if err := insertOutlays(tx, v, own, payout.Balances{{CollectionID: c.ID, Source: v.Source, Free: own}}); err != nil {
 		return err
 	}
 	due := map[model.Source]quantity.Fen{}
 	for _, p := range a.Payments {
 		due[p.Source] += p.RefundDue
 	}
-	var others []earmark
+	var others payout.Balances
 	for _, source := range model.SourceOrder {
 		if spare := a.left[source] - due[source]; source != v.Source && spare > 0 {
-			others = append(others, earmark{c.ID, source, spare})
+			others = append(others, payout.Balance{CollectionID: c.ID, Source: source, Free: spare})
 		}
 	}
 	return insertOutlays(tx, v, v.Amount-own, others)
 }
 
-// CheckEarmarks checks that the booked voucher v has not spent money that is reserved for something else. An estate has
-// a separate balance for each fund-raising collection (筹资), and one for its remaining money. Each balance is further
-// split by source of money, such as cash. It returns ErrEarmarked if any of these balances is negative. Receipts and
-// unbooked vouchers are not checked.
+// CheckEarmarks checks that the voucher v, which awaits its check, takes no money that is reserved for something else.
+// An estate has a separate balance for each fund-raising collection (筹资), and one for its remaining money. Each balance
+// is further split by source of money, such as cash. It returns ErrEarmarked if v overdraws any of them.
 func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
-	if v.Kind == model.Receipt || v.Stage != model.VoucherBooked {
+	if v.Kind == model.Receipt || v.PurposeType != model.ForEstate {
 		return nil
 	}
-	earmarks, err := listEarmarks(tx, v.EstateID, "", model.VoucherBooked)
-	if slices.ContainsFunc(earmarks, func(h earmark) bool { return h.Amount < 0 }) {
+	before, err := listEarmarks(tx, v.EstateID, v.ID)
+	if err != nil {
+		return err
+	}
+	isDrawnOn := func(b payout.Balance) bool {
+		own := slicex.Filter(before, func(other payout.Balance) bool { return other.CollectionID == b.CollectionID })
+		return b.Free < payout.Balances(own).Of(b.Source).Free
+	}
+	after, err := listEarmarks(tx, v.EstateID, "")
+	if slices.ContainsFunc(after, func(b payout.Balance) bool { return b.Free < 0 && isDrawnOn(b) }) {
 		return ErrEarmarked
 	}
 	return err
+}
+
+// HasUncheckedVouchers reports whether a voucher that moves a collection's money awaits its second check.
+func HasUncheckedVouchers(tx *gorm.DB, c *model.Collection) (bool, error) {
+	const query = `SELECT EXISTS (SELECT 1 FROM vouchers v LEFT JOIN pledges p ON p.id = v.pledge_id
+WHERE v.purpose_type = 'estate' AND v.purpose_id = ? AND v.stage = 'entered' AND (p.collection_id = ?
+OR EXISTS (SELECT 1 FROM collection_outlays o WHERE o.collection_id = ? AND o.voucher_id IN (v.id, v.reverses))))`
+	return store.Value[bool](tx, "the unchecked vouchers of collection "+c.ID, query, c.EstateID, c.ID, c.ID)
 }

@@ -25,6 +25,7 @@ type Service struct{ *funds.Service }
 var (
 	ErrOwnSettlement = fault.New(fault.Forbidden, "own_settlement", "不能复核自己提交的结算，请另一位同事复核")
 	ErrLedgerChanged = fault.New(fault.Conflict, "ledger_changed", "这份结算提交以后，台账、方案或者结算有变动，请重新结算")
+	ErrVouchersWait  = fault.New(fault.Conflict, "settlement_vouchers_wait", "这部电梯还有待复核的凭证，请先复核或者退回，再确认结算")
 	ErrSettled       = fault.New(fault.Conflict, "settlement_confirmed", "这份结算已经复核；如有错误，请重新结算")
 )
 
@@ -132,7 +133,8 @@ func (s *Service) DropSettlement(ctx context.Context, caller model.Caller, of *m
 
 // ConfirmSettlement puts a lift's final account (结算) that another person proposed into effect, replacing the previous
 // one. It books transfers between sources of money, such as cash and the housing fund, so that each source can pay its
-// refunds. It then tells each home what it has to pay or gets back.
+// refunds. It then tells each home what it has to pay or gets back. It returns ErrVouchersWait while a voucher of the
+// lift awaits its check.
 func (s *Service) ConfirmSettlement(ctx context.Context, caller model.Caller, of *model.LiftSettlement,
 	reason string) (*funds.Settlement, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*funds.Settlement, error) {
@@ -172,6 +174,8 @@ func (s *Service) replaceSettlement(tx *gorm.DB, a *funds.LiftAccount, row *mode
 		return err
 	case changed:
 		return ErrLedgerChanged
+	case a.Waiting > 0:
+		return ErrVouchersWait
 	}
 	var last int
 	if err := tx.Raw(lastNumber, row.PlanID).Scan(&last).Error; err != nil {
@@ -210,6 +214,7 @@ type Settlements struct {
 	Current  *funds.Settlement   // the confirmed settlement, even if outdated, with current payments; nil if there is none
 	End      model.LiftEnd
 	Held     quantity.Fen // money in the account
+	Payable  quantity.Fen // the part of it that no waiting voucher takes
 	Unpaid   quantity.Fen // the suggested amount of unpaid bills for the next settlement
 	Bookings int
 	Waiting  int // the number of unchecked vouchers, which no settlement includes
@@ -229,7 +234,7 @@ func (s *Service) ListSettlements(ctx context.Context, planID string) (*Settleme
 		return nil, fmt.Errorf("list the settlements of lift plan %s: %w", planID, err)
 	}
 	out := &Settlements{Current: a.Confirmed, Held: a.SumHeld(), Unpaid: a.ProposeUnpaid(), Bookings: a.Bookings,
-		Waiting: a.Waiting, End: a.End()}
+		Payable: a.SumPayable(), Waiting: a.Waiting, End: a.End()}
 	for _, row := range rows {
 		if row.Stage == model.SettlementProposed {
 			if row.Outdated, err = hasChangedSince(a, &row); err != nil {

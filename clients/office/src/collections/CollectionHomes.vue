@@ -16,7 +16,7 @@ import HomesSheet from './HomesSheet.vue'
 import RefundForm from './RefundForm.vue'
 
 // What each home is asked for, has paid and has answered.
-const props = defineProps<{ collection: Detail; homes: Home[]; chosen?: string; reversing: string[] }>()
+const props = defineProps<{ collection: Detail; homes: Home[]; chosen?: string }>()
 const emit = defineEmits<{ changed: []; pay: [home: Home] }>()
 const AT_A_GLANCE = 24
 const FILTERS: Record<string, (home: Home) => boolean> = {
@@ -176,7 +176,6 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
             :homes="column"
             :is-draft="isDraft"
             :chosen="chosen"
-            :reversing="reversing"
             @open="open"
             @refund="refunded = $event"
           />

@@ -40,7 +40,6 @@ const entry = ref<InstanceType<typeof CashEntry>>()
 const checks = ref<InstanceType<typeof VoucherChecks>>()
 const account = ref<InstanceType<typeof PayAccount>>()
 const chosen = ref<string>()
-const reversing = computed((): string[] => checks.value?.reversals.map((reversal) => reversal.pledge_id!) ?? [])
 const changed = () => Promise.all([refresh(), checks.value?.refresh()])
 watch(entry, (shown) => shown?.begin())
 </script>
@@ -69,7 +68,13 @@ watch(entry, (shown) => shown?.begin())
           c.ended_at ? '请' : '可以等新的交款到账，或者'
         }}在小区台账冲销支出，改由其他资金支付。
       </p>
-      <PayAccount ref="account" :key="c.estate_id" :purpose="{ type: 'estate', id: c.estate_id }" @changed="refresh" />
+      <PayAccount
+        ref="account"
+        :key="c.estate_id"
+        :purpose="{ type: 'estate', id: c.estate_id }"
+        is-for-collection
+        @changed="refresh"
+      />
       <div class="hints">
         <p v-if="!c.ended_at && !c.pay_to && !account?.named?.waiting" class="soft no-account">
           尚未登记收款账户，居民只能到社区交款。<RouterLink :to="{ query: { do: 'name_account' } }" replace
@@ -89,7 +94,7 @@ watch(entry, (shown) => shown?.begin())
           <p v-if="c.obstacle" class="late" role="alert">还不能发布：{{ c.obstacle }}。</p>
           <SharePaid v-else :collection="c" />
         </section>
-        <CollectionHomes :key="c.scope.id" :collection="c" :homes="homes" :reversing="[]" @changed="refresh" />
+        <CollectionHomes :key="c.scope.id" :collection="c" :homes="homes" @changed="refresh" />
       </template>
       <div v-else class="till">
         <section v-if="c.ended_at && !takesLatePayments" class="card">
@@ -109,7 +114,6 @@ watch(entry, (shown) => shown?.begin())
           :collection="c"
           :homes="homes"
           :chosen="chosen"
-          :reversing="reversing"
           @pay="entry?.begin($event.label, $event.pledge_id)"
           @changed="changed"
         />

@@ -12,7 +12,6 @@ const props = defineProps<{
   homes: Home[]
   isDraft: boolean
   chosen?: string // the home whose payment is being typed
-  reversing: string[] // pledges with a reversal that waits for its check: their money is in doubt
 }>()
 defineEmits<{ open: [home: Home]; refund: [home: Home] }>()
 const stairwells = computed(() => groupByStairwell(props.homes))
@@ -47,7 +46,7 @@ const stairwells = computed(() => groupByStairwell(props.homes))
           </td>
           <td class="reply">
             <template v-if="isDraft">{{ home.reason }}</template>
-            <small v-else-if="reversing.includes(home.pledge_id!)">冲销待复核</small>
+            <small v-else-if="home.reversing_fen">冲销待复核</small>
             <template v-else-if="home.refund_claim_fen">
               <span v-if="home.said_paid_on" class="tag wait">说已交</span>
               <button v-if="home.refund_due_fen" class="link late" @click="$emit('refund', home)">

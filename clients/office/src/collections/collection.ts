@@ -29,6 +29,7 @@ export const describeHome = (home: Home): string =>
     home.refund_to_seller && '退款归原产权人',
     home.refunded_fen && `已退 ${yuan(home.refunded_fen)} 元`,
     home.leaving_fen && `退还 ${yuan(home.leaving_fen)} 元待复核`,
+    home.reversing_fen && `冲销 ${yuan(home.reversing_fen)} 元待复核`,
   ]
     .filter(Boolean)
     .join('，')

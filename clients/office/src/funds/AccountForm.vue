@@ -5,14 +5,14 @@ import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import type { Purpose } from './purpose'
 
-// Into which account households pay, and by when: they read it on the phone.
-const props = defineProps<{ purpose: Purpose; named: Schema['StaffPayAccountBody'] }>()
+// Into which account households pay, and by when: they read it on the phone. A collection has its own due day.
+const props = defineProps<{ purpose: Purpose; named: Schema['StaffPayAccountBody']; isForCollection?: boolean }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const edit = useEdit(
   () => props.named,
   (named) => {
     const last = named.waiting ?? named
-    return { holder: '', bank: '', number: '', ...last.account, due_on: last.due_on ?? '' }
+    return { holder: '', bank: '', number: '', ...last.account, due_on: props.isForCollection ? '' : (last.due_on ?? '') }
   },
   { labels: { holder: '户名', bank: '开户行', number: '账号', due_on: '交款期限' } },
 )
@@ -21,7 +21,8 @@ const { form } = edit
 async function store() {
   const { due_on, ...account } = form
   const query = { purpose_type: props.purpose.type, purpose_id: props.purpose.id }
-  await want(edit.PUT('/api/v1/staff/ledger/account', { params: { query }, body: { account, due_on } }))
+  const body = { account, due_on: due_on || undefined }
+  await want(edit.PUT('/api/v1/staff/ledger/account', { params: { query }, body }))
   emit('stored')
 }
 </script>
@@ -31,7 +32,8 @@ async function store() {
     <label class="w">户名<input v-model="form.holder" required minlength="2" maxlength="100" /></label>
     <label>开户行<input v-model="form.bank" required minlength="2" maxlength="100" /></label>
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>
-    <DateField v-model="form.due_on" label="交款期限" required />
+    <DateField v-if="purpose.type === 'lift'" v-model="form.due_on" label="交款期限" required />
+    <DateField v-else-if="!isForCollection" v-model="form.due_on" label="自愿出资的交款期限（选填）" />
     <p class="hint w">请对照银行的开户证明填写。另一位同事核对以后才算数，认缴了的住户那时收到通知，在手机上看到户名、开户行和账号。</p>
   </FormDialog>
 </template>

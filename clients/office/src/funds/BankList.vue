@@ -24,9 +24,11 @@ const dividing = shallowRef<Row>()
 const keyOf = (row: { sheet: string; row: number }) => `${row.sheet}!${row.row}`
 const open = computed(() => list.value?.items.filter((row) => row.status === 'open' && row.direction === 'in') ?? [])
 const isDoubted = (row: Row): boolean => listUnanswered(row.twins).length > 0
-const confirmed = ref<Record<string, number>>({}) // the excess over lift shares that the clerk has ticked
+const confirmed = ref<Record<string, number>>({}) // the excess that the clerk has ticked
 const isConfirmed = (row: Row): boolean => confirmed.value[keyOf(row)] === sumExcess(row)
-const lacksTick = (row: Row): boolean => sumExcess(row) > MOST_ROUNDED_UP && !isConfirmed(row)
+/** Rounding up needs no tick. A payment for which nothing is open does, however small. */
+const needsTick = (row: Row): boolean => sumExcess(row) > MOST_ROUNDED_UP || sumExcess(row) === row.open_fen
+const lacksTick = (row: Row): boolean => needsTick(row) && !isConfirmed(row)
 const ready = computed(() => open.value.filter((row) => !isDoubted(row) && !lacksTick(row) && findParts(row).length))
 
 const receipts = computed(() => open.value.reduce((sum, row) => sum + row.open_fen, 0))
@@ -97,7 +99,7 @@ function findParts(row: Row): Part[] {
   return divided.value[keyOf(row)] ?? (to ? [{ to, amount_fen: row.open_fen }] : [])
 }
 const listParts = (row: Row) => findParts(row).map(({ to, amount_fen }) => ({ pledge_id: to.pledge_id, amount_fen }))
-/** By row, what its parts exceed lift shares by. A home may have paid twice within one list. */
+/** By row, by how much its parts exceed what is open. A home may have paid twice within one list. */
 const excesses = computed(() => {
   const earlier: Part[] = []
   const byRow = new Map<string, number>()
@@ -147,7 +149,7 @@ function divide(row: Row, parts: Part[]) {
               <small v-if="row.caution" class="late">{{ row.caution }}，请核实</small>
               <small v-else-if="row.words && !chosen[keyOf(row)]" class="soft">交给已结束的筹资的，请先恢复那项筹资，再读取一次</small>
             </template>
-            <label v-if="sumExcess(row) > MOST_ROUNDED_UP" class="rounded amber">
+            <label v-if="needsTick(row)" class="rounded amber">
               <input v-model="confirmed[keyOf(row)]" type="checkbox" :true-value="sumExcess(row)" :false-value="-1" />
               比应出多 {{ yuan(sumExcess(row)) }} 元，照实登记，多的退还本户
             </label>

@@ -11,10 +11,10 @@ import YuanField from '../parts/YuanField.vue'
 import { dateOf, yuan } from '../words'
 import { SOURCES, type Purpose, type Source } from './purpose'
 
-const props = defineProps<{ purpose: Purpose; collections?: Collection[]; balances: Record<string, number> }>()
+const props = defineProps<{ purpose: Purpose; collections?: Collection[]; payable: Record<string, number> }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const { in_kind: _, ...MONEY_SOURCES } = SOURCES
-const held = (Object.keys(SOURCES) as Source[]).filter((source) => props.balances[source])
+const held = (Object.keys(SOURCES) as Source[]).filter((source) => props.payable[source])
 const onlySource = (held.length === 1 ? held[0] : '') as Source // among several, the clerk chooses
 const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', collection_id: '', source: onlySource })
 const files = ref<File[]>([])
@@ -37,13 +37,13 @@ async function store() {
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.paid_on" label="日期" required />
     <label>收款方<input v-model="form.payee" required maxlength="100" /></label>
-    <label>资金来源<select v-model="form.source" required><option value="" disabled>请选择</option><option v-for="(words, source) in MONEY_SOURCES" :key="source" :value="source">{{ words }}{{ balances[source] ? `，结余 ${yuan(balances[source])} 元` : '' }}</option></select></label>
+    <label>资金来源<select v-model="form.source" required><option value="" disabled>请选择</option><option v-for="(words, source) in MONEY_SOURCES" :key="source" :value="source">{{ words }}{{ payable[source] ? `，可用 ${yuan(payable[source])} 元` : '' }}</option></select></label>
     <label>发票或者流水号<input v-model="form.reference" required maxlength="64" /></label>
     <label>支出用途（向居民公开，勿写姓名、房号）<input v-model="form.note" required maxlength="200" /></label>
     <label v-if="collections?.length" class="w">从哪笔钱支出
       <select v-model="form.collection_id">
         <option value="">先用筹资以外的钱，不足的由进行中的筹资按结余分担</option>
-        <option v-for="c in collections" :key="c.id" :value="c.id">{{ c.title }}（{{ c.scope.label }}），结余 {{ yuan(c.left_fen) }} 元</option>
+        <option v-for="c in collections" :key="c.id" :value="c.id">{{ c.title }}（{{ c.scope.label }}），可用 {{ yuan(c.left_fen) }} 元</option>
       </select>
     </label>
     <FileField v-model="files" class="w" label="单据（照片或者 PDF）" />

@@ -9,6 +9,13 @@ defineProps<{ items: Item[]; total: number }>()
 const emit = defineEmits<{ changed: [] }>()
 const wrong = ref<Item>()
 
+/** A reversal stands as a negative sum in the column of what it cancels. A transfer only moves spending. */
+function listSums({ kind, in_fen, out_fen }: Item): [income: number, spending: number] {
+  if (kind === 'reversal') return [-out_fen, -in_fen]
+  return kind === 'transfer' ? [0, out_fen - in_fen] : [in_fen, out_fen]
+}
+const showSum = (fen: number): string => (fen ? (fen < 0 ? '−' : '') + yuan(Math.abs(fen)) : '')
+
 async function reverse(reason: string) {
   await want(api.POST('/api/v1/staff/receipts/{id}/reverse', { params: { path: { id: wrong.value!.id } }, body: { reason } }))
   emit('changed')
@@ -25,8 +32,8 @@ async function reverse(reason: string) {
         <tr v-for="i in items" :key="i.id">
           <td>{{ day(i.on) }}</td><td>{{ CODES.voucher[i.kind] }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
           <td v-if="i.source === 'in_kind'" colspan="2" class="n soft">折价 {{ yuan(i.in_fen || i.out_fen) }} 元，不是钱</td>
-          <template v-else><td class="n">{{ i.in_fen ? yuan(i.in_fen) : '' }}</td><td class="n">{{ i.out_fen ? yuan(i.out_fen) : '' }}</td></template>
-          <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><button v-else-if="i.kind !== 'reversal' && i.kind !== 'transfer'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>
+          <template v-else><td v-for="(fen, column) in listSums(i)" :key="column" class="n" :class="{ late: fen < 0 }">{{ showSum(fen) }}</td></template>
+          <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><span v-else-if="i.reversing" class="tag wait">冲销待复核</span><button v-else-if="i.kind !== 'reversal' && i.kind !== 'transfer'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>
         </tr>
       </tbody>
     </table>

@@ -10,7 +10,7 @@ import type { Purpose } from './purpose'
 
 // The account into which homes pay, on the page that collects their money: its form, which ?do=name_account opens,
 // and its check by a colleague.
-const props = defineProps<{ purpose: Purpose }>()
+const props = defineProps<{ purpose: Purpose; isForCollection?: boolean }>()
 const emit = defineEmits<{ changed: [] }>()
 const query = { purpose_type: props.purpose.type, purpose_id: props.purpose.id }
 const account = useQuery(() => want(api.GET('/api/v1/staff/ledger/account', { params: { query } })))
@@ -41,6 +41,7 @@ async function showChanged(): Promise<void> {
     v-if="isNaming && named"
     :purpose="purpose"
     :named="named"
+    :is-for-collection="isForCollection"
     @close="isNaming = false"
     @stored="showChanged"
   />

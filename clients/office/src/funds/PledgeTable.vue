@@ -62,6 +62,7 @@ const certificate = useAction((p: Pledge) =>
             <button v-else-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
             <button v-if="p.to_come_fen && !isPaidByDoor(p)" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
             <span v-if="p.leaving_fen" class="tag wait">退还 {{ yuan(p.leaving_fen) }} 元待复核</span>
+            <span v-if="p.reversing_fen" class="tag wait">冲销 {{ yuan(p.reversing_fen) }} 元待复核</span>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
             <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
             <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>

@@ -115,7 +115,7 @@ const remindAll = async () => (reminded.value = await remind.run())
         </tbody>
       </table>
       <p v-if="account" class="soft">
-        <template v-if="account.account">交到 {{ account.account.holder }}，{{ account.account.bank }}，{{ account.account.number }}，{{ fullDay(account.due_on!) }}前。</template>
+        <template v-if="account.account">交到 {{ account.account.holder }}，{{ account.account.bank }}，{{ account.account.number }}{{ account.due_on ? `，${fullDay(account.due_on)}前` : '' }}。</template>
         <template v-else>住户还不知道交到哪里。</template>
         <button class="link" @click="router.replace({ query: { do: 'name_account' } })">收款账户</button>
       </p>
@@ -137,7 +137,7 @@ const remindAll = async () => (reminded.value = await remind.run())
     <p>以公告公布本台账的收支，不写住户的门牌。</p>
   </PublishDialog>
   <RefundChoice v-if="asked === 'refunds' && pledges.data.value" :pledges="pledges.data.value.items" @close="asked = ''" @stored="changed" />
-  <ExpenseForm v-if="asked === 'expense' && ledger.data.value" :purpose="purpose" :balances="ledger.data.value.balances" :collections="published" @close="asked = ''" @stored="changed" />
+  <ExpenseForm v-if="asked === 'expense' && ledger.data.value" :purpose="purpose" :payable="ledger.data.value.payable ?? {}" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
 
 <style scoped>

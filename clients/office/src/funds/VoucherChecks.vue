@@ -6,7 +6,7 @@ import { useQuery } from '../api/query'
 import { asRefusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
-import { toRaiseRow, toVoucherRow, type CheckRow } from './checks'
+import { sortForBooking, toRaiseRow, toVoucherRow, type CheckRow } from './checks'
 import { shortYuan, type Till } from './till'
 import type { Voucher } from './twins'
 import VoucherRow from './VoucherRow.vue'
@@ -31,7 +31,7 @@ const waiting = computed(() => rows.value.filter((row) => row.paper.status === '
 const reversals = computed((): Voucher[] => waiting.value.flatMap(({ voucher }) => (voucher?.reverses ? [voucher] : [])))
 const hasTicks = computed((): boolean => rows.value.some((row) => row.paper.may_check))
 const showsPapers = ref(false)
-defineExpose({ refresh: list.refresh, hasTicks, reversals })
+defineExpose({ refresh: list.refresh, hasTicks })
 
 const ticks = reactive<Record<string, boolean>>({})
 const isTicked = (row: CheckRow): boolean => row.isTickable && (ticks[row.key] ?? !row.isDoubted)
@@ -71,9 +71,8 @@ function book({ paper, voucher }: CheckRow): Promise<unknown> {
 const refusals = ref<string[]>([])
 const check = useAction(async (): Promise<void> => {
   refusals.value = []
-  const oldestFirst = [...ticked.value].sort((a, b) => Date.parse(a.paper.entered_at) - Date.parse(b.paper.entered_at))
   try {
-    for (const row of oldestFirst) {
+    for (const row of sortForBooking(ticked.value)) {
       await book(row).catch((error: unknown) => {
         const refusal = asRefusal(error)
         if (refusal.status !== 409) throw refusal

@@ -31,8 +31,8 @@ const otherWarnings = computed(() =>
 )
 const twins = computed((): Twin[] => (isWaiting.value ? (props.row.voucher?.twins ?? []) : []))
 const hasPaperLine = computed((): boolean => !!props.isNarrow && (props.showsPaper || !props.row.isUsual))
-// Beside a refund, the share would be taken for what is owed back.
-const asked = computed(() => (props.row.voucher?.kind === 'refund' ? undefined : props.row.voucher?.asked_fen))
+// Beside a refund or a reversal, the share would be taken for what goes back.
+const asked = computed(() => (props.row.voucher?.kind === 'receipt' ? props.row.voucher.asked_fen : undefined))
 const sum = computed(() => (props.isNarrow ? shortYuan : yuan))
 const rejectWord = computed((): string => (paper.value.may_check ? '退回' : '撤回'))
 

@@ -19,7 +19,7 @@ export function nameCandidate(c: Candidate): string {
 export const describeCandidate = (c: Candidate): string =>
   nameCandidate(c) + (c.left_fen ? `，还差 ${yuan(c.left_fen)} 元` : '，不用再交')
 
-/** By how much a part exceeds what is open of a lift share after the earlier parts; 0 for any other pledge. */
+/** By how much a part exceeds what a home has open after the earlier parts; 0 where no excess is taken. */
 export function findExcess({ to, amount_fen }: Part, earlier: Part[]): number {
   if (!to.may_exceed) return 0
   const paid = earlier.reduce((fen, part) => fen + (part.to.pledge_id === to.pledge_id ? part.amount_fen : 0), 0)

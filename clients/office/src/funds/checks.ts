@@ -38,6 +38,13 @@ export function toVoucherRow(voucher: Voucher): CheckRow {
   }
 }
 
+/** Receipts come first, because only booked money can pay the others. Otherwise the oldest does. */
+export function sortForBooking(rows: CheckRow[]): CheckRow[] {
+  const rank = (row: CheckRow): number => (row.voucher?.kind === 'receipt' ? 0 : 1)
+  const enteredAt = (row: CheckRow): number => Date.parse(row.paper.entered_at)
+  return [...rows].sort((a, b) => rank(a) - rank(b) || enteredAt(a) - enteredAt(b))
+}
+
 export function toRaiseRow(raise: Schema['StaffWaitingRaiseBody']): CheckRow {
   return {
     of: 'fund-raises',

@@ -48,7 +48,8 @@ export async function findDues(till: Till, q: string, corrected?: Voucher): Prom
     const params = { path: { id: till.id }, query: { q } }
     const { items } = await want(api.GET('/api/v1/staff/collections/{id}/homes', { params }))
     return items.map((home) => {
-      const open = Math.max(home.asked_fen - home.received_fen - home.arriving_fen + freed(home.pledge_id), 0)
+      const leftOut = freed(home.pledge_id) + (home.reversing_fen ?? 0)
+      const open = Math.max(home.asked_fen - home.received_fen - home.arriving_fen + leftOut, 0)
       return {
         propertyId: home.property_id,
         pledgeId: home.pledge_id!,

@@ -48,6 +48,7 @@ async function revoke(reason: string): Promise<void> {
     现在可退 {{ yuan(party.refund_due_fen ?? 0) }}
   </span>
   <span v-if="party.leaving_fen" class="tag wait">退还 {{ yuan(party.leaving_fen) }} 元待复核</span>
+  <span v-if="party.reversing_fen" class="tag wait">冲销 {{ yuan(party.reversing_fen) }} 元待复核</span>
   <template v-if="party.accepted_on || party.declined_on">
     <span v-if="party.accepted_on" class="soft">{{ fullDay(party.accepted_on) }}同意 </span>
     <span v-if="party.declined_on" class="late">{{ fullDay(party.declined_on) }}不同意 </span>

@@ -85,8 +85,8 @@ const withdraw = () =>
         title="撤回这个方案？"
         :run="withdraw"
       >
-        撤回后不能恢复，签过的字不再有效。账上的
-        {{ yuan(account.held_fen) }}
+        撤回后不能恢复，签过的字不再有效。账上可用的
+        {{ yuan(account.payable_fen) }}
         元留足待付账单后按比例退还。已绑定的住户可在手机的“消息”里看到，其他住户请另行告知。
       </DeedButton>
     </p>
@@ -95,7 +95,12 @@ const withdraw = () =>
     <h2>
       结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
     </h2>
-    <p v-if="account.waiting" class="told">另有 {{ account.waiting }} 张凭证待复核，未计入。</p>
+    <p v-if="account.waiting" class="told">
+      另有 {{ account.waiting }} 张凭证待复核，复核或退回以后才能确认结算。<template
+        v-if="account.payable_fen < account.held_fen"
+        >扣除待复核的支出、退还和冲销，可用 {{ yuan(account.payable_fen) }} 元。</template
+      >
+    </p>
     <SettlementForm
       v-if="isComputing"
       ref="form"
@@ -115,7 +120,7 @@ const withdraw = () =>
         <DeedButton words="退回" title="退回这份结算？" :run="drop">各户的账不变。</DeedButton>
         <button @click="isComputing = true">重新结算</button>
         <DeedButton
-          v-if="!proposed.outdated && !isOwn(proposed.computed_staff)"
+          v-if="!proposed.outdated && !account.waiting && !isOwn(proposed.computed_staff)"
           class="go"
           words="确认结算"
           title="确认这份结算？"

@@ -4,7 +4,7 @@ import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import ActionNote from '../parts/ActionNote.vue'
-import YuanField from '../parts/YuanField.vue'
+import HundredthsInput from '../parts/HundredthsInput.vue'
 import SettlementTable from './SettlementTable.vue'
 
 // Asks for the open bills, and previews the settlement as they are typed.
@@ -13,8 +13,8 @@ const emit = defineEmits<{ close: []; stored: [] }>()
 const path = { id: props.planId }
 const reason = ref(props.usualReason)
 const allPaid = ref(false)
-const bills = ref(props.account.unpaid_fen)
-const unpaid = computed(() => (allPaid.value ? 0 : bills.value))
+const bills = ref<number | undefined>(props.account.unpaid_fen)
+const unpaid = computed(() => (allPaid.value ? 0 : (bills.value ?? 0)))
 const preview = useQuery(() => {
   void props.account.bookings // a booking changes it too
   const params = { path, query: { unpaid_fen: unpaid.value } }
@@ -41,7 +41,7 @@ const store = useAction(async () => {
     <label class="w">结算事由（各户会看到）<input v-model="reason" required maxlength="100" /></label>
     <label class="w paid"><input v-model="allPaid" type="checkbox" />账单都已付清</label>
     <template v-if="!allPaid">
-      <YuanField v-model="bills" label="待付金额" required />
+      <label>待付金额（元）<HundredthsInput v-model="bills" unit="元" required /></label>
       <p class="hint w">{{ hint }}</p>
     </template>
     <SettlementTable v-if="preview.data.value && !preview.failed.value" class="w" :settlement="preview.data.value" />

@@ -67,6 +67,7 @@ export function factsOfAmount(c: Collection, home: Home): { name: string; value:
     可以退回: home.refund_due_fen,
     还要等的: home.refund_claim_fen - home.refund_due_fen,
     正在退还: home.leaving_fen,
+    正在更正: home.reversing_fen,
     已经退还: home.refunded_fen,
   }).flatMap(([name, fen]) => (fen ? [{ name, value: yuan(fen) }] : []))
   const terms = [

@@ -45,8 +45,11 @@ export function sayClaim(p: Pledge): string {
   return due ? `现在能退${yuan(due)}，请找社区办；其余的等重新算账。` : '退钱要等重新算账以后。'
 }
 
-/** sayLeaving tells of a refund that awaits its check; else it is empty. */
-export const sayLeaving = ({ leaving_fen: fen }: Pledge): string => (fen ? `退给您家${yuan(fen)}，社区正在核对` : '')
+/** sayLeaving tells of a refund or a reversal that awaits its check; else it is empty. */
+export function sayLeaving({ leaving_fen: refund, reversing_fen: reversal }: Pledge): string {
+  if (reversal) return `有${yuan(reversal)}可能记错了，社区正在核对`
+  return refund ? `退给您家${yuan(refund)}，社区正在核对` : ''
+}
 
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
@@ -55,7 +58,7 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.not_asked_because && p.to_come_fen) return '这笔钱现在不用交'
   if (p.bill && sayWaiting(p.bill)) return sayWaiting(p.bill)
   if (p.bill?.arriving_fen) return `社区登记了${yuan(p.bill.arriving_fen)}，还差${yuan(p.bill.to_come_fen)}`
-  if (p.leaving_fen && !p.refund_claim_fen) return sayLeaving(p)
+  if (sayLeaving(p) && !p.refund_claim_fen) return sayLeaving(p)
   if (p.settlement && !p.settlement.outdated) return sayOwnBalance(p.settlement)
   if (p.settlement && p.refund_claim_fen) return sayExpectedRefund(p.refund_claim_fen)
   if (p.settlement && !p.owed_fen) return '电梯的账要重算，现在不用交钱'
