@@ -38,8 +38,6 @@ type rowImport struct {
 	unit     workbook.Unit    // the unit of the cell's column
 	doubt    workbook.Finding // the code and message of a warning about the cell
 	parties  map[string]string
-
-	isInYuan bool // the row has shown, by a large amount without a unit, that it counts in yuan
 }
 
 func (r *rowImport) warn(code, message string) {
@@ -333,29 +331,13 @@ func readWord[K comparable](text string, words map[K]string, set func(K)) string
 	return "没有这一项"
 }
 
-// leastWithoutUnit is the least amount that is read as yuan although no unit is stated. No renewal costs less, and
-// offices usually count in 万元.
-const leastWithoutUnit quantity.Fen = 10_000_00
-
 func readMoney(r *rowImport, set func(quantity.Fen)) string {
 	n, err := r.cell.Hundredths(workbook.Money, r.unit)
 	if err != nil || n < 0 || quantity.Fen(n) > quantity.MaxFen {
 		return workbook.ExplainNumber(err, r.unit, "金额应为最多两位小数的数字")
 	}
-	if n > 0 && !statesUnit(r.cell, r.unit) {
-		r.isInYuan = r.isInYuan || quantity.Fen(n) >= leastWithoutUnit
-		if !r.isInYuan {
-			return "没有写明单位，不能确定是元还是万元；请在列名中写明（元）或者（万元）"
-		}
-	}
 	set(quantity.Fen(n))
 	return ""
-}
-
-// statesUnit reports whether a readable amount has a unit, in its cell or from its column.
-func statesUnit(c workbook.Cell, column workbook.Unit) bool {
-	_, err := c.Hundredths(workbook.Money, column.Or(workbook.Unit{Written: true, Unknown: "none"}))
-	return err == nil
 }
 
 func readProgress(r *rowImport, into *int) string {

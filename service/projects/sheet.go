@@ -124,6 +124,7 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 	if r.skipRow(row, &p) {
 		return nil
 	}
+	p.refuseBareSums()
 	p.overflows = row.Overflows(r.fields, amounts...)
 	for i, h := range r.heads {
 		if columns[i].read != nil && slices.Contains(amounts, h.at) && row.MergedFromAbove(h.at) {
@@ -135,6 +136,33 @@ func (r *ledgerReader) readProject(row workbook.Row, wide []workbook.Cell) error
 		return ErrLedgerLong
 	}
 	return nil
+}
+
+// leastBareSum is the least amount that is read as yuan although no unit is stated. No renewal costs less, and offices
+// usually count in 万元.
+const leastBareSum quantity.Fen = 10_000_00
+
+// refuseBareSums marks the row's sums of money that have no unit as wrong, unless one of them is so large that they
+// must be yuan.
+func (r *ledgerRow) refuseBareSums() {
+	var bare []int
+	for i, cell := range r.cells {
+		if !columns[i].isMoney() || columns[i].read == nil || r.heads[i].unit.Written {
+			continue
+		}
+		// Only a cell with a unit of its own can be read in a column whose unit is unknown.
+		_, err := cell.Hundredths(workbook.Money, workbook.Unit{Written: true, Unknown: "?"})
+		switch n, _ := r.readAmount(i); {
+		case err == nil || n == 0:
+		case quantity.Fen(n) >= leastBareSum:
+			return
+		default:
+			bare = append(bare, i)
+		}
+	}
+	for _, i := range bare {
+		r.wrong[i] = "没有写明单位，不能确定是元还是万元；请在列名中写明（元）或者（万元）"
+	}
 }
 
 // skipRow reports whether a row is not imported as a project, such as a total, a footnote, the continuation of a merged
