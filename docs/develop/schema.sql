@@ -1094,6 +1094,14 @@ CREATE TABLE joint_meetings (
 );
 CREATE INDEX joint_meetings_held ON joint_meetings (held_on);
 
+CREATE TABLE last_edits (
+  record VARCHAR(100) NOT NULL PRIMARY KEY,
+  staff_id VARCHAR(26) NOT NULL DEFAULT '',
+  replaced VARCHAR(400) NOT NULL DEFAULT '',
+  version VARCHAR(32) NOT NULL DEFAULT '',
+  lock_version INT NOT NULL DEFAULT 0
+);
+
 CREATE TABLE ledger_lines (
   voucher_id CHAR(26) NOT NULL,
   position INT NOT NULL,

@@ -31,7 +31,8 @@ func (e *editing) headerOf(path string) version {
 // rowOf reads the version of the row of a list whose field has a value.
 func (e *editing) rowOf(path, field, value string) version {
 	return func(token string) string {
-		tag := findETag(e.Get(token, staffAPI+path).Want(200).At(), field, value)
+		list := e.Get(token, staffAPI+path).Want(200)
+		tag := findETag([]any{list.Body, list.List}, field, value)
 		if tag == "" {
 			e.T.Fatalf("%s has no etag for %s", path, value)
 		}
@@ -287,7 +288,7 @@ func (e *editing) editCommittees() {
 	e.edit(e.clerk, "PATCH "+body+"/members/"+formed.Text("bodies", 0, "people", 4, "id"), page,
 		object{"left_on": e.day(0), "reason": "离任"})
 	election := small.hold("F", small.election("F", 1, 0)).Text("motions", 0, "id")
-	e.edit(e.clerk, "PUT "+estate+"/elections/"+election+"/purpose", page, object{"purpose": "other", "reason": "依据会议公告"})
+	e.edit(e.clerk, "PUT "+estate+"/elections/"+election+"/purpose", page, object{"purpose": "other_body", "reason": "依据会议公告"})
 }
 
 func TestAStreetsOwnSettingHasItsVersion(t *testing.T) {
