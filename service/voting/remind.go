@@ -145,10 +145,11 @@ func (s *Service) insertDueReminders(ctx context.Context, motions []model.Motion
 	})
 }
 
-func (s *Service) notifyNextResidents(ctx context.Context, r model.MotionReminder) (more bool, err error) {
+func (s *Service) notifyNextResidents(ctx context.Context, due model.MotionReminder) (more bool, err error) {
 	err = store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if err := tx.Raw(s.DB.Locked(oneReminder), r.MotionID, r.Kind, r.DueAt).Take(&r).Error; err != nil {
-			return fmt.Errorf("hold a reminder of motion %s: %w", r.MotionID, err)
+		var r model.MotionReminder
+		if err := tx.Raw(s.DB.Locked(oneReminder), due.MotionID, due.Kind, due.DueAt).Take(&r).Error; err != nil {
+			return fmt.Errorf("hold a reminder of motion %s: %w", due.MotionID, err)
 		}
 		if more = r.DoneAt == nil; !more {
 			return nil
