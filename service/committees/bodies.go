@@ -42,6 +42,7 @@ func (s *Service) EnterBody(ctx context.Context, caller model.Caller, e *model.E
 	b.ID, b.EstateID, b.AreaCode, b.StaffID, b.EnteredAt = store.NewID(), e.ID, e.AreaCode, caller.ID, s.Now()
 	b.Source = model.SourcePapers
 	return s.change(ctx, caller, e, "set_up", "", func(tx *gorm.DB, r *records) error {
+		b := b // a copy, because the transaction may be retried
 		if err := r.checkTerm(&b); err != nil {
 			return err
 		}

@@ -224,9 +224,10 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 			out.hidden, err = true, t.hideCaller(tx, out.same.ID)
 		case out.same == nil && !closed:
 			// A ticket that comes back with nothing about confidentiality may be from the same caller.
-			f.Secret = f.Secret || len(cases) > 0 && cases[len(cases)-1].Secret &&
+			filing := f // a copy, because the transaction may be retried
+			filing.Secret = f.Secret || len(cases) > 0 && cases[len(cases)-1].Secret &&
 				!r.HasValue(anonymousColumn, publicColumn)
-			out.filed, err = t.insertTicket(ctx, tx, f, taken)
+			out.filed, err = t.insertTicket(ctx, tx, filing, taken)
 		}
 		if err == nil && t.dry {
 			return errDry

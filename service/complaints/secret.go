@@ -121,7 +121,7 @@ func (s *Service) backfillSecretsOf(ctx context.Context, cases []model.Complaint
 		if c.Secret || !slices.ContainsFunc(append(later[c.ID], own.words, own.place, name), asksForSecrecy) {
 			continue
 		}
-		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.makeSecret(tx, c) }); err != nil {
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.makeSecret(tx, new(*c)) }); err != nil {
 			return err
 		}
 	}

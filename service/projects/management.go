@@ -111,6 +111,7 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 		if err != nil {
 			return nil, err
 		}
+		m := m // a copy, because the transaction may be retried
 		m.EstateID, m.AreaCode, m.StaffID, m.UpdatedAt = e.ID, e.AreaCode, caller.ID, s.Now()
 		if err := k.citeChoice(&m, quantity.DateOf(s.Now())); err != nil {
 			return nil, err

@@ -171,6 +171,7 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 		return nil, fault.InvalidField("body.on", "日期不能在将来")
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.ProjectPaper, error) {
+		paper := paper // a copy, because the transaction may be retried
 		paper.ID, paper.ProjectID, paper.StaffID, paper.EnteredAt = store.NewID(), p.ID, caller.ID, s.Now()
 		paper.Department = caller.Department
 		if err := setDefaultReaders(tx, &paper); err != nil {
