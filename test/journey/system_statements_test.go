@@ -11,6 +11,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/apitest"
+	"gongdi/internal/store/dbtest"
 )
 
 const statementsFile = "testdata/statements.txt"
@@ -28,6 +29,7 @@ var growingRequests = map[string]string{
 
 // Each limit is that of the engine that needs most, and includes reading the log-in.
 func TestANewcomersVisitTakesFewStatements(t *testing.T) {
+	dbtest.SkipIfTwice(t)
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		p := newCountedPhone(h)
@@ -52,6 +54,7 @@ func TestANewcomersVisitTakesFewStatements(t *testing.T) {
 
 // The first round meets an estate without a history. Each later round meets all that the earlier ones left.
 func TestEachResidentRequestKeepsItsNumberOfStatements(t *testing.T) {
+	dbtest.SkipIfTwice(t)
 	t.Parallel()
 	p := newCountedPhone(apitest.SQLite(t))
 	for round := range 3 {
