@@ -60,8 +60,9 @@ func TestABallotThatTimesOutBehindAnImportCountsOnceWhenSentAgain(t *testing.T) 
 
 	isWriting := make(chan struct{})
 	mayEnd := make(chan struct{})
+	announce := sync.OnceFunc(func() { close(isWriting) })
 	s.beforeImportEnds(func(*gorm.DB) {
-		close(isWriting)
+		announce()
 		<-mayEnd
 	})
 	var importing sync.WaitGroup

@@ -67,7 +67,7 @@ func (s *estateImport) readSellers(lines []match) (map[string]registry.OwnerHist
 // row's spare numbers, which are stored with the home and not with an owner. It removes those that the home had in a
 // former owner's time and no longer has.
 func (l *line) dropSellersPhones(stored registry.HomeState, past registry.OwnerHistory) {
-	l.home.SparePhones = slices.DeleteFunc(l.home.SparePhones, func(phone string) bool {
+	l.home.SparePhones = slices.DeleteFunc(slices.Clone(l.home.SparePhones), func(phone string) bool {
 		return !slices.Contains(stored.SparePhones, phone) && past.IsSellersPhone(phone)
 	})
 }

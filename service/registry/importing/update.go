@@ -32,6 +32,7 @@ func (s *estateImport) updateHomes(lines []match) error {
 	}
 	revisions, failures := make([]*registry.Revision, len(lines)), make([]error, len(lines))
 	registry.RunParallel(len(lines), func(i int) {
+		lines[i].line = new(*lines[i].line) // compareLine changes it, and a retried import reads the list's lines again
 		revisions[i], failures[i] = s.compareLine(lines[i], homes[ids[i]], owners[ids[i]], past[ids[i]], sellers[ids[i]])
 	})
 	if err := cmp.Or(failures...); err != nil {
