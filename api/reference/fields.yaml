@@ -629,8 +629,9 @@ schemas:
     pay_to: 收款账户，经另一人复核后才有
     remit_code: 转账附言，用于对账
     payer: 缴款人，仅工作台可见
-    received_fen: 已到账，分
-    refunded_fen: 已退款，分
+    received_fen: 已收，分；不扣退款，不含折价
+    refunded_fen: 已退，分
+    in_kind_fen: 出工、出物的折价，分
     refund_claim_fen: 应退总额，含账户暂时无力支付的部分，分
     leaving_fen: 已登记、待复核的退还，分
     reversing_fen: 冲销待复核的到账，分
@@ -679,7 +680,9 @@ schemas:
     given_up: 电梯是否已放弃建设
     outdated: 结算已过时，如台账有变动、方案已终止
   PartBody:
-    received_fen: 已到账，扣除退款，分
+    received_fen: 已收，分；不扣退款，不含折价
+    refunded_fen: 已退，分
+    in_kind_fen: 出工、出物的折价，分
   Put-lift-plans-id-pledges-property_idRequest:
     plan_version: 居民看过的方案版本
   ResidentPost-complaintsRequest:

@@ -8,6 +8,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/funds/collection"
 )
 
@@ -23,10 +24,10 @@ func (h *handlers) registerCollections(a *api.API, tag string) {
 // percentage paid, from which a reader could work out that other homes are exempt.
 type ownCollectionBody struct {
 	fundbody.CollectionHead
-	Received quantity.Fen             `json:"received_fen" doc:"the total received from all homes"`
-	Progress string                   `json:"progress_words"`
-	Homes    []fundbody.AskedHomeBody `json:"homes" doc:"the homes that the caller owns, or in which the caller is a confirmed relative"`
-	ReadOnly []string                 `json:"read_only_property_ids,omitempty" doc:"the ids of the entries in homes for which the caller is only a relative, and so cannot answer"`
+	collect.Takings                          // of all homes
+	Progress        string                   `json:"progress_words"`
+	Homes           []fundbody.AskedHomeBody `json:"homes" doc:"the homes that the caller owns, or in which the caller is a confirmed relative"`
+	ReadOnly        []string                 `json:"read_only_property_ids,omitempty" doc:"the ids of the entries in homes for which the caller is only a relative, and so cannot answer"`
 }
 
 func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollection,
@@ -35,7 +36,7 @@ func (h *handlers) showCollection(ctx context.Context, own *collection.OwnCollec
 	if err != nil {
 		return nil, err
 	}
-	body := ownCollectionBody{CollectionHead: fundbody.NewCollectionHead(v), Received: v.Progress.Received,
+	body := ownCollectionBody{CollectionHead: fundbody.NewCollectionHead(v), Takings: v.Progress.Takings,
 		Progress: v.DescribePublicProgress(), ReadOnly: own.ReadOnlyIDs}
 	body.Homes = slicex.Map(v.Homes, fundbody.NewAskedHomeBody)
 	return api.Answer(body), nil

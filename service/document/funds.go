@@ -8,6 +8,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 )
 
 func provenanceText(p model.Provenance) string {
@@ -24,9 +25,10 @@ type PledgeLine struct {
 	Number                int    // the pledge's number; the rows of one pledge are adjacent
 	Contributor, Owners   string // Owners holds masked names, and is empty for a contributor that is not a home.
 	Source, Status, Notes string
-	Pledged, Received     quantity.Fen // Received is net of refunds.
-	Counts                bool         // the pledge is valid and counts towards the total
-	Unpriced              bool         // labour or goods without a price
+	Pledged               quantity.Fen
+	Takings               collect.Takings
+	Counts                bool // the pledge is valid and counts towards the total
+	Unpriced              bool // labour or goods without a price
 	On                    quantity.Date
 }
 
@@ -86,7 +88,10 @@ func WritePledges(w io.Writer, l PledgeList) error {
 			if i > 0 && l.Lines[i-1].Number == p.Number { // another source of the same pledge
 				number, who, notes = "", "", "同上"
 			}
-			row := []string{number, who, p.Source, p.Pledged.String(), p.Received.String(), p.Status, notes}
+			row := []string{number, who, p.Source, p.Pledged.String(), p.Takings.Unrefunded().String(), p.Status, notes}
+			if p.Takings.InKind > 0 {
+				row[4] = describeInKind(p.Takings)
+			}
 			if p.Unpriced {
 				row[3] = unpriced
 				row[4] = ""
@@ -99,7 +104,10 @@ func WritePledges(w io.Writer, l PledgeList) error {
 
 const unpriced = "不折价"
 
-const pledgeNote = "有效认缴不含已撤回、失效、退还的认缴；净到账为到账减退还。"
+// describeInKind returns what stands for labour and goods in a column of money.
+func describeInKind(t collect.Takings) string { return "折价 " + t.InKind.String() }
+
+const pledgeNote = "有效认缴不含已撤回、失效、退还的认缴；净到账为到账减退还，不含折价。"
 
 // PledgeBook writes the pledge list (认缴清单) as .xlsx.
 func PledgeBook(w io.Writer, l PledgeList) error {
@@ -109,14 +117,17 @@ func PledgeBook(w io.Writer, l PledgeList) error {
 		Head{"状态", 12}, Head{"认缴日期", 16}, Head{"说明", 30})
 	var pledged, received quantity.Fen
 	for _, p := range l.Lines {
-		row := []any{int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Received),
+		row := []any{int64(p.Number), p.Contributor, p.Owners, p.Source, yuan(p.Pledged), yuan(p.Takings.Unrefunded()),
 			yesNo(p.Counts && !p.Unpriced), p.Status, p.On, p.Notes}
+		if p.Takings.InKind > 0 {
+			row[5] = describeInKind(p.Takings)
+		}
 		if p.Unpriced {
 			row[4] = unpriced
 			row[5] = ""
 		}
 		t.addRow(row...)
-		received += p.Received
+		received += p.Takings.Unrefunded()
 		if p.Counts {
 			pledged += p.Pledged
 		}
@@ -310,9 +321,14 @@ type Certificate struct {
 
 // CertifiedPart holds the amounts pledged, paid and refunded for one source of money on a contribution certificate.
 type CertifiedPart struct {
-	Source            string
-	Pledged, In, Back quantity.Fen
-	HousingFund       bool
+	Source  string
+	Pledged quantity.Fen
+	collect.Takings
+	HousingFund bool
+}
+
+func (p CertifiedPart) listCells() []string {
+	return []string{p.Source, p.Pledged.String(), p.Received.String(), p.Refunded.String(), p.Unrefunded().String()}
 }
 
 // CertifiedVoucher is one payment or refund listed on a contribution certificate.
@@ -338,11 +354,17 @@ func WriteCertificates(w io.Writer, all []Certificate) error {
 }
 
 func drawCertified(s surface, c *Certificate, sum CertifiedPart) {
-	if sum.Back > sum.In {
-		s.drawParagraph(fmt.Sprintf("兹证明上述出资人为“%s”交款 %s 元，领取本户退款 %s 元。", c.Purpose, sum.In, sum.Back))
-	} else {
-		s.drawParagraph(fmt.Sprintf("兹证明上述出资人为“%s”认缴 %s 元，已到账 %s 元（已扣除退还）。", c.Purpose, sum.Pledged, sum.In-sum.Back))
+	words := fmt.Sprintf("认缴 %s 元，已到账 %s 元", sum.Pledged, sum.Received)
+	switch {
+	case sum.Refunded > sum.Received:
+		words = fmt.Sprintf("交款 %s 元，领取本户退款 %s 元", sum.Received, sum.Refunded)
+	case sum.Refunded > 0:
+		words += fmt.Sprintf("，已退还 %s 元，净到账 %s 元", sum.Refunded, sum.Unrefunded())
 	}
+	if sum.InKind > 0 {
+		words += fmt.Sprintf("；另有捐物、投工投劳折价 %s 元", sum.InKind)
+	}
+	s.drawParagraph("兹证明上述出资人为“" + c.Purpose + "”" + words + "。")
 	if c.PaidByOthers > 0 {
 		s.drawParagraph("本户另有记在其他交款人名下的款项，不在本证明之内。")
 	}
@@ -364,17 +386,20 @@ func drawCertificate(s surface, c *Certificate) {
 	s.drawFacts(fact{"编号", c.Number}, fact{"出资人", payer}, fact{"房屋", c.Home},
 		fact{"项目", c.Purpose}, fact{"方案", c.Scheme}, fact{"本户分摊额", share})
 	s.skipHeight(6)
-	sum, fund := CertifiedPart{}, false
+	sum, fund := CertifiedPart{Source: "合计"}, false
 	t := table{columns: []column{{"资金来源", 3, centred}, {"认缴（元）", 3, flushRight}, {"到账（元）", 3, flushRight},
 		{"退还（元）", 3, flushRight}, {"净到账（元）", 3, flushRight}}}
 	for _, p := range c.Parts {
-		t.rows = append(t.rows, []string{p.Source, p.Pledged.String(), p.In.String(), p.Back.String(),
-			(p.In - p.Back).String()})
-		sum.Pledged, sum.In, sum.Back = sum.Pledged+p.Pledged, sum.In+p.In, sum.Back+p.Back
+		cells := p.listCells()
+		if p.InKind > 0 {
+			cells = []string{p.Source, p.Pledged.String(), describeInKind(p.Takings), "", ""}
+		}
+		t.rows = append(t.rows, cells)
+		sum.Pledged += p.Pledged
+		sum.Takings = sum.Plus(p.Takings)
 		fund = fund || p.HousingFund
 	}
-	t.rows = append(t.rows, []string{"合计", sum.Pledged.String(), sum.In.String(), sum.Back.String(),
-		(sum.In - sum.Back).String()})
+	t.rows = append(t.rows, sum.listCells())
 	s.drawTable(t)
 	if len(c.Vouchers) == 0 {
 		s.drawPlain("截至出具之日没有到账登记。")

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 )
 
 // pageText joins what stands on a page.
@@ -82,7 +83,8 @@ func TestACertificateSaysWhatWasPaid(t *testing.T) {
 	c := Certificate{
 		Number: "CZ20260901-ABCDEF", Owners: []string{"钟𬬭生", "㛃敏"}, Home: "3栋2单元301", Purpose: "春晖小区3栋2单元加装电梯",
 		Scheme: "方案一（第 1 版）", Share: &share,
-		Parts: []CertifiedPart{{Source: "直接出资", Pledged: 1_000_000, In: 600_000, Back: 100_000},
+		Parts: []CertifiedPart{{Source: "直接出资", Pledged: 1_000_000,
+			Takings: collect.Takings{Received: 600_000, Refunded: 100_000}},
 			{Source: "住房公积金", Pledged: 1_692_308, HousingFund: true}},
 		Vouchers: []CertifiedVoucher{{"2026-09-02", "到账", "直接出资", "回单1", 600_000},
 			{"2026-09-05", "退还", "直接出资", "回单2", 100_000}},
@@ -129,7 +131,7 @@ func TestMoneyIsNotTorn(t *testing.T) {
 	const much = quantity.Fen(123_456_789_01)
 	for name, write := range map[string]func(io.Writer) error{
 		"list": func(w io.Writer) error {
-			return WritePledges(w, PledgeList{Lines: []PledgeLine{{Pledged: much, Received: much}}})
+			return WritePledges(w, PledgeList{Lines: []PledgeLine{{Pledged: much, Takings: collect.Takings{Received: much}}}})
 		},
 		"ledger": func(w io.Writer) error { return WriteLedger(w, LedgerList{Entries: []LedgerEntry{{In: much}}}) },
 	} {

@@ -262,7 +262,8 @@ func (p ProjectPaper) drawMoney(s *sheet) {
 	if len(t.rows) > 0 {
 		t.rows = append(t.rows, []string{"合计", planned.totalText(), received.totalText()})
 		s.drawTable(t)
-		s.drawNote("支付进度为项目台账登记的比例；到位金额取自资金台账，截至" + dayText(p.WrittenOn) + "；台账中没有记录的为“未填”。")
+		s.drawNote("支付进度为项目台账登记的比例；到位为资金台账的已收减已退，不含折价，截至" + dayText(p.WrittenOn) +
+			"；台账中没有记录的为“未填”。")
 		if len(p.SharedWith) > 0 {
 			s.drawNote("本小区还有项目 " + strings.Join(p.SharedWith, "、") + "，到位金额为全小区合计，没有按项目区分。")
 		}

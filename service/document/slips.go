@@ -23,6 +23,7 @@ type Slip struct {
 	Area        *quantity.Area
 	Asked, Paid quantity.Fen
 	Arriving    quantity.Fen // the part of Paid that still awaits verification
+	InKind      quantity.Fen // the part of Paid that is booked labour and goods
 	Corrected   bool         // the amount was set individually, not computed from the collection's basis
 }
 
@@ -61,6 +62,9 @@ func (s *sheet) drawSlip(all *Slips, home Slip) {
 	if home.Paid > 0 {
 		paid = home.Paid.String() + " 元，应出总额 " + home.Asked.String() + " 元"
 		verdict = "您家还需交 " + (home.Asked - home.Paid).String()
+	}
+	if home.InKind > 0 {
+		paid += "（已交含出工、出物折价 " + home.InKind.String() + " 元）"
 	}
 	if home.Arriving > 0 {
 		paid += "（已交的款项中，" + home.Arriving.String() + " 元正在核对）"

@@ -7,6 +7,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 )
 
 // wantSameWords compares a transcript with its PDF, without the tables' heads, which a PDF repeats on each page.
@@ -49,7 +50,7 @@ func TestCertificatesAsTextAreTheirPDF(t *testing.T) {
 	share := quantity.Fen(4_460_784)
 	all := []Certificate{{Number: "1", Issuer: "测试社区", On: "2026-03-02"}, {
 		Number: "2", Owners: []string{"测试甲", "测**"}, Home: "1栋601", Purpose: "加装电梯", Lift: true, Share: &share,
-		Parts:     []CertifiedPart{{Source: "自有资金", Pledged: share, In: 100_001, Back: 1}},
+		Parts:     []CertifiedPart{{Source: "自有资金", Pledged: share, Takings: collect.Takings{Received: 100_001, Refunded: 1}}},
 		Vouchers:  []CertifiedVoucher{{On: "2026-03-01", Kind: "到账", Source: "自有资金", Reference: "0007", Fen: 100_001}},
 		RefundDue: 5, PaidByOthers: 7, Issuer: "测试社区", On: "2026-03-02",
 	}}

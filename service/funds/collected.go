@@ -308,11 +308,11 @@ func (s *Service) describeCollections(ctx context.Context, purposeID string,
 		return nil, err
 	}
 	for i := range all {
-		homes, left, err := dues.ListAskedHomes(db, &all[i])
+		homes, account, err := dues.ListAskedHomes(db, &all[i])
 		if err != nil {
 			return nil, err
 		}
-		v, err := dues.Summarize(db, &all[i], homes, left)
+		v, err := dues.Summarize(db, &all[i], homes, account)
 		if err != nil {
 			return nil, err
 		}

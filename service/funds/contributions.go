@@ -6,6 +6,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/document"
 )
 
@@ -111,18 +112,16 @@ func sumContributions(c *document.Certificate, of []*contribution) bool {
 		for source, fen := range one.pledged {
 			parts[source].Pledged += fen
 		}
+		for source, t := range ownPayments(one.pledge, one.vouchers).Standing.Takings {
+			parts[source].Takings = parts[source].Plus(t)
+		}
 		for _, v := range one.vouchers {
-			if v.Kind == model.Receipt {
-				parts[v.Source].In += v.Amount
-			} else {
-				parts[v.Source].Back += v.Amount
-			}
-			c.Vouchers = append(c.Vouchers, document.CertifiedVoucher{On: v.OnDate, Kind: VoucherWords[v.Kind],
+			c.Vouchers = append(c.Vouchers, document.CertifiedVoucher{On: v.OnDate, Kind: nameVoucher(v.Kind, v.Source),
 				Source: model.Sources[v.Source], Reference: v.Reference, Fen: v.Amount})
 		}
 	}
 	for _, source := range model.SourceOrder {
-		if p := parts[source]; p.Pledged+p.In+p.Back > 0 {
+		if p := parts[source]; p.Pledged > 0 || p.Takings != (collect.Takings{}) {
 			c.Parts = append(c.Parts, *p)
 		}
 	}

@@ -253,7 +253,7 @@ func (a *LiftAccount) applyVouchers(byPledge map[string]*party) {
 
 // applyTotals copies into the lift's account the amount spent and the balance of each source of money, from the
 // ledger's totals. It ignores donated labour and goods.
-func (a *LiftAccount) applyTotals(totals []liftTotal) {
+func (a *LiftAccount) applyTotals(totals []purposeTotal) {
 	a.spent = map[string]quantity.Fen{}
 	a.held = fenBySource{}
 	for _, t := range totals {

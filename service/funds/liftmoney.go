@@ -21,7 +21,7 @@ type liftRows struct {
 	pledges     []model.Pledge
 	vouchers    []liftVoucher
 	free        payout.Balances
-	totals      []liftTotal
+	totals      []purposeTotal
 	settlements []model.LiftSettlement
 	topUps      []model.TopUp
 }
@@ -31,7 +31,7 @@ type liftVoucher struct {
 	IsOutflow bool // see payout.IsOutflow
 }
 
-type liftTotal struct {
+type purposeTotal struct {
 	PurposeID string
 	Total
 }
@@ -66,7 +66,7 @@ func (s *Service) readLiftAccounts(tx *gorm.DB, states map[string]*planState,
 	pledges := slicex.GroupBy(standings, func(p PledgeView) string { return p.PurposeID })
 	vouchers := slicex.GroupBy(r.vouchers, func(v liftVoucher) string { return v.PurposeID })
 	free := slicex.GroupBy(r.free, func(b payout.Balance) string { return b.LedgerID })
-	totals := slicex.GroupBy(r.totals, func(t liftTotal) string { return t.PurposeID })
+	totals := slicex.GroupBy(r.totals, func(t purposeTotal) string { return t.PurposeID })
 	settlements := slicex.GroupBy(r.settlements, func(row model.LiftSettlement) string { return row.PlanID })
 	byPlan := make(map[string]*LiftAccount, len(ids))
 	for _, id := range ids {
@@ -177,6 +177,10 @@ func (a *LiftAccount) summarise() lift.Money {
 func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 	m.Held = a.SumHeld()
 	m.Homes = map[string]lift.HomeMoney{}
+	for id, dues := range a.listDues() {
+		m.Homes[id] = lift.HomeMoney{Dues: dues}
+		m.Dues = m.Dues.Plus(dues)
+	}
 	for i := range a.pledges {
 		p := &a.pledges[i]
 		if refund := p.Standing.Refund; !refund.IsRounding() {
@@ -186,17 +190,13 @@ func (a *LiftAccount) addPledgeSums(m *lift.Money) {
 		if !p.IsLiftShare() {
 			continue
 		}
-		m.Received += sumFen(p.Standing.BySource) - p.Standing.BySource[model.InKind]
 		home := m.Homes[p.PropertyID]
 		home.Paid += p.Standing.Received - p.Standing.Refunded
 		home.SaidPaidOn = max(home.SaidPaidOn, p.SaidPaidOn)
 		home.Claim += p.Standing.Refund.Claim
 		m.Paid += p.Standing.Received - p.Standing.Refunded
 		if line := p.Standing.Settled; line != nil {
-			m.Asked += line.Part
 			home.Part = &line.Part
-		} else if p.signed && !p.Standing.Ended {
-			m.Asked += p.Standing.Pledged
 		}
 		isOwing := p.Standing.NotAsked != NotAskedOtherVariant && (p.signed || p.Standing.Settled != nil)
 		if open := p.Standing.StillToCome(); open > 0 && isOwing {

@@ -10,7 +10,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/funds/dues"
 	"gongdi/service/support/access"
 	"gongdi/service/support/messages"
@@ -127,29 +127,6 @@ AND ? IN ('', p.purpose_id)`
 	return s.listPledges(ctx, from, []any{access.Area(caller.AreaCode), estateID}, offset, limit)
 }
 
-// HouseholdSums holds the money that households have paid towards an estate's works, less refunds. Gifts are counted
-// separately from payments to collections (筹资).
-type HouseholdSums struct {
-	Collected quantity.Fen `json:"collected_fen,omitempty" doc:"the amount that households paid to the estate's collections, less refunds"`
-	Gifts     quantity.Fen `json:"gifts_fen,omitempty" doc:"the amount that households paid on their voluntary offers to the estate, less refunds"`
-}
-
-const sumsOfHouseholds = `SELECT
-COALESCE(SUM(CASE WHEN p.collection_id <> '' THEN l.debit - l.credit ELSE 0 END), 0) AS collected,
-COALESCE(SUM(CASE WHEN p.collection_id = '' THEN l.debit - l.credit ELSE 0 END), 0) AS gifts
-FROM ledger_lines l CROSS JOIN pledges p ON p.id = l.pledge_id
-WHERE l.account = 'assets' AND l.purpose_type = 'estate' AND l.purpose_id = ? AND p.property_id <> ''
-AND l.source <> 'in_kind'`
-
-// SumHouseholds returns two sums for an estate: what its households paid to collections (筹资), and what they gave
-// voluntarily. Both are 0 if the purpose is a lift rather than an estate.
-func SumHouseholds(db *gorm.DB, of model.Purpose) (HouseholdSums, error) {
-	if of.Type != model.ForEstate {
-		return HouseholdSums{}, nil
-	}
-	return store.Value[HouseholdSums](db, "what the households of estate "+of.ID+" paid", sumsOfHouseholds, of.ID)
-}
-
 // describeHouseholds returns Chinese sentences on what an estate's households have paid, for a printed document. There
 // is one for each published fund-raising collection (筹资), ending with the text from describe, and one for the
 // households' gifts, if any. It returns none for a lift.
@@ -161,7 +138,8 @@ func (s *Service) describeHouseholds(ctx context.Context, of model.Purpose,
 	}
 	sums, err := SumHouseholds(s.DB.Read(ctx), of)
 	if sums.Gifts > 0 {
-		lines = append(lines, fmt.Sprintf("居民自愿出资：已收到%s元，不计入筹资。", sums.Gifts))
+		gifts := collect.Takings{Received: sums.Gifts, Refunded: sums.GiftsRefunded}
+		lines = append(lines, "居民自愿出资："+collect.Dues{Takings: gifts}.DescribeReceived()+"，不计入筹资。")
 	}
 	return lines, err
 }

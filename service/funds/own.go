@@ -83,7 +83,7 @@ func (h *household) showTo(residentID string, p *PledgeView, moved []model.Vouch
 	case isOfHome && p.KeptBy != "":
 		view.SellerPays, p = true, bareCopy(p)
 		p.Standing = PledgeState{Status: st.Status, Pledged: st.Pledged, Received: st.Received, Refunded: st.Refunded,
-			BySource: st.BySource, Ended: true}
+			BySource: st.BySource, Takings: st.Takings, Ended: true}
 	case isOfHome:
 	case own.Standing.Received+own.Standing.Refunded > 0:
 		view.PaymentsOnly, view.PaidByOthers, p = true, 0, own
@@ -111,14 +111,17 @@ func bareCopy(p *PledgeView) *PledgeView {
 // as the payments and refunds of one payer.
 func ownPayments(p *PledgeView, vouchers []model.Voucher) *PledgeView {
 	st := PledgeState{Status: StatusReceived, BySource: map[model.Source]quantity.Fen{}, Ended: true}
+	st.Takings = TakingsBySource{}
 	var parts []model.PledgePart
 	for _, v := range vouchers {
 		if v.Kind == model.Receipt {
 			st.Received += v.Amount
+			st.Takings.add(v.Source, v.Amount, 0)
 			st.BySource[v.Source] += v.Amount
 			parts = append(parts, model.PledgePart{PledgeID: p.ID, Source: v.Source, Amount: v.Amount})
 		} else {
 			st.Refunded += v.Amount
+			st.Takings.add(v.Source, 0, v.Amount)
 			st.BySource[v.Source] -= v.Amount
 		}
 	}

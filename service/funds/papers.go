@@ -44,6 +44,17 @@ var StatusWords = map[Status]string{
 	StatusWithdrawn: "已撤回", StatusLapsed: "已失效",
 }
 
+// inKindStatusWords replaces the labels that speak of money, for labour and goods.
+var inKindStatusWords = map[Status]string{StatusPartReceived: "部分提供", StatusReceived: "已提供"}
+
+// nameVoucher returns the Chinese label of a voucher's kind. Labour and goods are never called 到账.
+func nameVoucher(kind model.VoucherKind, source model.Source) string {
+	if kind == model.Receipt && source == model.InKind {
+		return "折价"
+	}
+	return VoucherWords[kind]
+}
+
 var (
 	// LapseWords maps each reason why a pledge lapses (失效) to the Chinese label that staff see.
 	LapseWords = map[Lapse]string{
@@ -145,12 +156,16 @@ func linesOf(number int, p *PledgeView) []document.PledgeLine {
 		who, masked = p.Label, p.Holder.Names
 	}
 	return slicex.Map(p.ListPartsInUse(), func(part model.PledgePart) document.PledgeLine {
-		return document.PledgeLine{
+		line := document.PledgeLine{
 			Number: number, Contributor: who, Owners: masked, Source: model.Sources[part.Source],
 			Status: StatusWords[p.Standing.Status], Notes: notesOn(p),
-			Pledged: part.Amount, Received: p.Standing.BySource[part.Source], Counts: !p.Standing.isOver(),
+			Pledged: part.Amount, Takings: p.Standing.Takings[part.Source], Counts: !p.Standing.isOver(),
 			On: quantity.DateOf(p.CreatedAt), Unpriced: part.Source == model.InKind && part.Amount == 0,
 		}
+		if part.Source == model.InKind {
+			line.Status = cmp.Or(inKindStatusWords[p.Standing.Status], line.Status)
+		}
+		return line
 	})
 }
 
@@ -273,7 +288,7 @@ func (s *Service) BuildLedgerList(ctx context.Context, caller model.Caller, f Fi
 func entryOf(r *LedgerEntry) document.LedgerEntry {
 	adds := r.Total()
 	e := document.LedgerEntry{
-		On: r.OnDate, Kind: VoucherWords[r.ShownKind()], Source: model.Sources[r.Source], Who: r.Label, Note: r.Note,
+		On: r.OnDate, Kind: nameVoucher(r.ShownKind(), r.Source), Source: model.Sources[r.Source], Who: r.Label, Note: r.Note,
 		Reference: r.Reference, In: adds.In, Refunded: adds.Refunded, Out: adds.Out, Ground: GroundWords[r.Ground],
 	}
 	if r.Source == model.InKind { // Its value stays out of the columns of money.

@@ -49,7 +49,7 @@ const (
 type PledgeState struct {
 	Status    Status
 	Pledged   quantity.Fen
-	Received  quantity.Fen // the amount received, before refunds
+	Received  quantity.Fen // the amount received, labour included, before refunds
 	Refunded  quantity.Fen
 	BySource  map[model.Source]quantity.Fen // the amounts received, less refunds
 	RefundDue quantity.Fen                  // the refund that can be entered now, e.g. on an ended or overpaid pledge
@@ -67,6 +67,8 @@ type PledgeState struct {
 	Settled      *SettledLine // the home's settlement line, while the settlement is in effect
 	OutdatedLine *SettledLine // the home's settlement line, while the settlement is outdated
 	signedParts  []model.PledgePart
+
+	Takings TakingsBySource // what screens and papers show
 }
 
 // Line returns the home's row in the lift's confirmed final settlement (结算), even if that settlement is outdated. It
@@ -203,6 +205,7 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 type sums struct {
 	in, back quantity.Fen
 	net      map[model.Source]quantity.Fen
+	takings  TakingsBySource
 	// superseded is true if the pledge (认缴) to a lift was refunded in full, and another pledge of the same home has
 	// taken its place. The home is then not asked to pay the refunded pledge again.
 	superseded bool
@@ -217,7 +220,7 @@ type sums struct {
 // a full refund, unless the home promises a collection's amount anew: the refund ended its earlier promise.
 func computePledgeState(p *model.Pledge, parts []model.PledgePart, state *planState, got sums) PledgeState {
 	st := PledgeState{Received: got.in, Refunded: got.back, BySource: got.net, Leaving: got.leaving,
-		Reversing: got.reversing, Pledged: sumParts(parts), LapsesIf: lapsesIf(p)}
+		Reversing: got.reversing, Pledged: sumParts(parts), LapsesIf: lapsesIf(p), Takings: got.takings}
 	left, because, signed := got.in-got.back, lapseOf(p, state), state.binds(p)
 	st.Ended = p.Stage == model.PledgeWithdrawn || because != "" || got.superseded
 	if state != nil && state.IsSuspended() { // even an ended pledge can have a settled balance
@@ -274,10 +277,12 @@ func sumsOf(tx *gorm.DB, ids []string) (map[string]sums, error) {
 		s := out[r.PledgeID]
 		if s.net == nil {
 			s.net = map[model.Source]quantity.Fen{}
+			s.takings = TakingsBySource{}
 			s.leaving = map[model.Source]quantity.Fen{}
 			s.reversing = map[model.Source]quantity.Fen{}
 		}
 		s.in, s.back = s.in+r.In, s.back+r.Refunded
+		s.takings.add(r.Source, r.In, r.Refunded)
 		s.arriving += r.Arriving
 		s.leaving[r.Source] += r.Leaving
 		s.reversing[r.Source] += r.Reversing

@@ -231,7 +231,8 @@ func (s *Service) newProjectPaper(ctx context.Context, caller model.Caller, v *V
 			Planned: work.Planned(), Done: work.Finished()})
 	}
 	for _, g := range model.MoneyGroups {
-		received, isBooked := v.Received[g.Group]
+		takings, isBooked := v.Takings[g.Group]
+		received := takings.Unrefunded()
 		if planned := v.Planned(g.Group); planned != 0 || received != 0 {
 			p.Money = append(p.Money, document.ProjectMoney{Name: g.Name, Planned: planned, Received: received,
 				IsBooked: isBooked})

@@ -432,8 +432,8 @@ func receivedColumns() (out []column) {
 // government or the residents. If the funds ledger has no entry for the group, it returns 未填 (not entered) where money
 // was planned, and "" otherwise.
 func (v *View) showReceived(group model.MoneyGroup) any {
-	if received, isBooked := v.Received[group]; isBooked {
-		return received
+	if takings, isBooked := v.Takings[group]; isBooked {
+		return takings.Unrefunded()
 	}
 	if v.Planned(group) > 0 {
 		return document.NotGiven

@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
@@ -136,8 +137,8 @@ func (s *Service) addStopTasks(r *endings.Run) error {
 		}
 	}
 	r.Describe("小区的认缴、到账资金、表决和公告不随项目变动")
-	if paid := v.Received[model.FromResidents]; paid > 0 {
-		return r.AddTask("小区已收到居民出资 "+paid.String()+" 元，请核对是否需要退还", "/funds")
+	if t := v.Takings[model.FromResidents]; t.Unrefunded() > 0 {
+		return r.AddTask("小区居民出资"+collect.Dues{Takings: t}.DescribeReceived()+"，请核对是否需要退还", "/funds")
 	}
 	return nil
 }

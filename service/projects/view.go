@@ -15,6 +15,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/service/funds"
 	"gongdi/service/registry"
@@ -28,10 +29,10 @@ type View struct {
 	Estate, Community, PartyName string
 	Departments                  []Department
 	Register                     Register
-	// Received is the money received for the whole estate, not just this project. It is totalled by group of funding
+	// Takings is what came for the whole estate, not just this project. It is totalled by group of funding
 	// sources, such as public finance (财政).
-	Received map[model.MoneyGroup]quantity.Fen
-	// SharedWith lists the project numbers of the estate's other projects. The money in Received may belong to them as
+	Takings map[model.MoneyGroup]collect.Takings
+	// SharedWith lists the project numbers of the estate's other projects. The money in Takings may belong to them as
 	// well as to this project.
 	SharedWith                 []string
 	Consents                   *Consents // vote and survey results; loaded only for Excel export and import
@@ -243,7 +244,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 			Entry: Entry{Project: r.Project, Money: map[model.InvestedSource]quantity.Fen{},
 				Dates: map[model.Milestone]model.ProjectDate{}},
 			Estate: r.Estate, Community: r.Community, PartyName: directory.NameOf(r.AreaCode, r.Party),
-			Received: map[model.MoneyGroup]quantity.Fen{}, OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
+			Takings: map[model.MoneyGroup]collect.Takings{}, OpenProblems: r.OpenProblems, LateProblems: r.LateProblems,
 			Register: Register{BuiltYear: r.RegisterYear},
 		}
 		if v.ResponsiblePerson, err = s.Vault.Decrypt(personField, r.ResponsiblePerson); err != nil {
@@ -264,12 +265,12 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 // record it by project.
 type estateFacts struct {
 	sizes    map[string]registry.EstateSize
-	received map[string]map[model.Source]quantity.Fen
+	takings  map[string]funds.TakingsBySource
 	projects []struct{ EstateID, Number string }
 }
 
 func readEstateFacts(tx *gorm.DB, estates []string) (f estateFacts, err error) {
-	if f.received, err = funds.Received(tx, estates); err != nil {
+	if f.takings, err = funds.ReadTakings(tx, estates); err != nil {
 		return f, err
 	}
 	if f.sizes, err = registry.ReadSizes(tx, estates); err != nil {
@@ -286,8 +287,9 @@ func (f estateFacts) addTo(views []View) {
 	for i := range views {
 		v := &views[i]
 		v.Register.EstateSize = f.sizes[v.EstateID]
-		for source, fen := range f.received[v.EstateID] {
-			v.Received[model.MoneyGroupOf(source)] += fen
+		for source, t := range f.takings[v.EstateID] {
+			group := model.MoneyGroupOf(source)
+			v.Takings[group] = v.Takings[group].Plus(t)
 		}
 		for _, p := range f.projects {
 			if p.EstateID == v.EstateID && p.Number != v.Number {

@@ -9,6 +9,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/lift"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
@@ -86,8 +87,8 @@ type BoardRow struct {
 	Next      *BoardStep     `json:"-"`
 	Consent   *BoardConsent  `json:"-"`
 	Rate      *projects.Rate `json:"-"`
-	Money     *BoardMoney    `json:"-"`
-	LiftMoney *BoardMoney    `json:"-"`
+	Money     *collect.Dues  `json:"-"`
+	LiftMoney *collect.Dues  `json:"-"`
 
 	step       *way.Step
 	project    *projects.View // nil if the estate has none, or it is stopped

@@ -5,36 +5,30 @@ import (
 	"slices"
 
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/lift"
 	"gongdi/service/lifts"
 	"gongdi/service/support/access"
 )
 
-// BoardMoney is what homes are asked to pay, what they have paid, and what is still open.
-type BoardMoney struct {
-	Asked    quantity.Fen `json:"asked_fen" example:"1200000" doc:"what open and closed collections ask; for lifts, all shares once a home has signed, or the settled parts"`
-	Received quantity.Fen `json:"received_fen" example:"850000" doc:"the homes' booked money, less refunds other than of an ended collection's remainder; includes overpayments, but neither gifts nor labour and goods"`
-	Open     quantity.Fen `json:"open_fen" example:"350000" doc:"the sum of what each home has yet to pay; one home's overpayment reduces no other's"`
-}
-
 // addMoney returns the sum of two amounts. Nil stands for nothing asked.
-func addMoney(a, b *BoardMoney) *BoardMoney {
+func addMoney(a, b *collect.Dues) *collect.Dues {
 	switch {
 	case a == nil:
 		return b
 	case b == nil:
 		return a
 	}
-	return &BoardMoney{Asked: a.Asked + b.Asked, Received: a.Received + b.Received, Open: a.Open + b.Open}
+	return new(a.Plus(*b))
 }
 
 // setShare sets the row's share paid from its own money, which may be nil.
-func (r *BoardRow) setShare(m *BoardMoney) {
+func (r *BoardRow) setShare(m *collect.Dues) {
 	if m == nil {
 		return
 	}
 	r.Asked = m.Asked
-	r.Counted = m.Asked - m.Open
+	r.Counted = m.Counted()
 	r.Paid = new(quantity.ShareOf(r.Counted, r.Asked))
 }
 
@@ -47,7 +41,7 @@ func (s *Service) addCollected(ctx context.Context, rows []*BoardRow) error {
 		}
 		for _, row := range some {
 			if sum := sums[row.EstateID]; sum.Asked > 0 {
-				row.Money = &BoardMoney{Asked: sum.Asked, Received: sum.Received, Open: sum.Asked - sum.Counted}
+				row.Money = &sum
 				row.setShare(row.Money)
 			}
 		}
@@ -86,22 +80,10 @@ func (s *Service) addLiftMoney(ctx context.Context, area string, rows []*BoardRo
 }
 
 // newLiftMoney returns the homes' money for a lift, or nil if no home has signed or the lift has ended.
-//
-// Until the agreement is in force or the lift is settled, the shares of the homes that have not signed count as asked
-// and open. Otherwise the lift would show as paid in full as soon as the first home had signed and paid.
-func newLiftMoney(state lifts.VotedState, sums lift.Money) *BoardMoney {
-	if sums.Asked == 0 || state.HasEnded() {
+func newLiftMoney(state lifts.VotedState, sums lift.Money) *collect.Dues {
+	isAgreed := state.CountSigned() > 0 || state.VersionInForce() != nil || sums.SettledOn != ""
+	if !isAgreed || sums.Dues.Asked == 0 || state.HasEnded() {
 		return nil
 	}
-	m := &BoardMoney{Asked: sums.Asked, Received: sums.Received, Open: sums.Owed}
-	if state.VersionInForce() != nil || sums.SettledOn != "" {
-		return m
-	}
-	for i := range state.Homes {
-		if home := &state.Homes[i]; !home.Signed() {
-			m.Asked += home.Share.Fen
-			m.Open += home.Share.Fen
-		}
-	}
-	return m
+	return &sums.Dues
 }

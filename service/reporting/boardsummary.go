@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/service/registry"
 )
@@ -28,9 +29,9 @@ type BoardSummary struct {
 	LatePayments int `json:"late_payments" doc:"of overdue: the number of estates with a collection past its date"`
 	LateWork     int `json:"late_work" doc:"of overdue: the number of estates whose next step, or a problem of whose project, is past its date"`
 
-	Lifts     int         `json:"lifts" doc:"the number of these estates' lifts that have not been given up"`
-	Money     *BoardMoney `json:"-"`
-	LiftMoney *BoardMoney `json:"-"`
+	Lifts     int           `json:"lifts" doc:"the number of these estates' lifts that have not been given up"`
+	Money     *collect.Dues `json:"-"`
+	LiftMoney *collect.Dues `json:"-"`
 }
 
 // selectZone stores the names of the rows' renewal zones (片区) in b.Zones. It returns the rows of the given zone, or all

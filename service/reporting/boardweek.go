@@ -30,8 +30,10 @@ var weekQueries = []string{
 		count.JoinFirstBallot + `
 WHERE m.area_code BETWEEN @area AND (m.stage = 'published' OR m.sealed_at >= @from) AND b.cast_at >= @from
 GROUP BY m.id`,
-	`SELECT purpose_id AS id, kind, SUM(amount) AS amount FROM vouchers WHERE area_code BETWEEN @area
-AND stage IN ('booked', 'reversed') AND source <> 'in_kind' AND checked_at >= @from GROUP BY purpose_id, kind`,
+	// A reversed voucher is in no sum. Its reversal is named only if an earlier week has reported the voucher.
+	`SELECT v.purpose_id AS id, v.kind, SUM(v.amount) AS amount FROM vouchers v WHERE v.area_code BETWEEN @area
+AND v.stage = 'booked' AND v.source <> 'in_kind' AND v.checked_at >= @from AND (v.kind <> 'reversal'
+OR EXISTS (SELECT 1 FROM vouchers w WHERE w.id = v.reverses AND w.checked_at < @from)) GROUP BY v.purpose_id, v.kind`,
 	`SELECT estate_id AS id, 'filed' AS kind, COUNT(*) AS amount FROM complaints WHERE area_code BETWEEN @area
 AND filed_at >= @from GROUP BY estate_id`,
 	`SELECT p.id, 'works' AS kind, p.works_done AS amount FROM projects p WHERE p.area_code BETWEEN @area

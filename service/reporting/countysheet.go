@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/model/rule/way"
 	"gongdi/service/complaints"
@@ -37,6 +38,9 @@ var countyBookHeads = []document.WeeklyHead{
 	{Name: "街道"}, {Name: "社区"}, {Name: "应参与户数"}, {Name: "参与户数"}, {Name: "同意户数"},
 	{Group: "还差（元）", Name: "居民出资"}, {Group: "还差（元）", Name: "加装电梯"},
 	{Name: "满意"}, {Name: "有效回答"}, {Name: "投资说明", IsText: true},
+	{Group: "居民出资（元）", Name: "已退"}, {Group: "居民出资（元）", Name: "其中余款"}, {Group: "居民出资（元）", Name: "多交"},
+	{Group: "居民出资（元）", Name: "折价"},
+	{Group: "加装电梯（元）", Name: "已退"}, {Group: "加装电梯（元）", Name: "多交"}, {Group: "加装电梯（元）", Name: "折价"},
 }
 
 // countySheet holds the data of the one sheet that a street hands the county, and adds up its rows.
@@ -161,36 +165,52 @@ func (c *countySheet) newNameCell(r *BoardRow) sheetCell {
 	return cell
 }
 
-func listMoneyCells(money *BoardMoney, lifts int, ofLifts *BoardMoney) []sheetCell {
+func listMoneyCells(money *collect.Dues, lifts int, ofLifts *collect.Dues) []sheetCell {
 	cells := slices.Repeat([]sheetCell{{Value: notKnown}}, 5)
 	if money != nil {
 		cells[0].Value = document.ShortYuan(money.Asked)
-		cells[1].Value = document.ShortYuan(money.Received)
+		cells[1] = newReceivedCell(money)
 	}
 	if lifts > 0 {
 		cells[2].Value = int64(lifts)
 	}
 	if ofLifts != nil {
 		cells[3].Value = document.ShortYuan(ofLifts.Asked)
-		cells[4].Value = document.ShortYuan(ofLifts.Received)
+		cells[4] = newReceivedCell(ofLifts)
 	}
 	return cells
 }
 
+func newReceivedCell(m *collect.Dues) sheetCell {
+	cell := sheetCell{Value: document.ShortYuan(m.Received)}
+	if m.Refunded > 0 {
+		cell.Below = "已退" + strings.TrimSuffix(m.Refunded.Words(), "元")
+	}
+	return cell
+}
+
 // listBookCells returns the last cells of a row, which only the workbook has.
-func listBookCells(money, ofLifts *BoardMoney, rate projects.RateSum, investment sheetCell) []sheetCell {
-	cells := slices.Repeat([]sheetCell{{Value: notKnown}}, 4)
+func listBookCells(money, ofLifts *collect.Dues, rate projects.RateSum, investment sheetCell) []sheetCell {
+	cells := slices.Repeat([]sheetCell{{Value: notKnown}}, 12)
 	if money != nil {
 		cells[0].Value = document.ShortYuan(money.Open)
+		cells[5].Value = document.ShortYuan(money.Refunded)
+		cells[6].Value = document.ShortYuan(money.Surplus)
+		cells[7].Value = document.ShortYuan(money.Overpaid)
+		cells[8].Value = document.ShortYuan(money.InKind)
 	}
 	if ofLifts != nil {
 		cells[1].Value = document.ShortYuan(ofLifts.Open)
+		cells[9].Value = document.ShortYuan(ofLifts.Refunded)
+		cells[10].Value = document.ShortYuan(ofLifts.Overpaid)
+		cells[11].Value = document.ShortYuan(ofLifts.InKind)
 	}
 	if rate.Valid > 0 {
 		cells[2].Value = rate.Numerator()
 		cells[3].Value = rate.Valid
 	}
-	return append(cells, sheetCell{Value: investment.Below})
+	cells[4].Value = investment.Below
+	return cells
 }
 
 func newSatisfactionCell(rate projects.RateSum) sheetCell {
@@ -251,7 +271,7 @@ func (c *countySheet) listNotes() []string {
 		notes = append(notes, note)
 	}
 	if slices.ContainsFunc(c.rows, (*BoardRow).hasUnevenMoney) {
-		notes = append(notes, "多交的钱计入已收，不抵别户；投工投劳和捐物抵应收，不计入已收。按户算，"+describeOpen(c.summary)+"。")
+		notes = append(notes, "已收未扣已退；多交不抵别户；投工投劳和捐物的折价抵应收，不计入已收。"+describeDues(c.summary)+"。")
 	}
 	if slices.ContainsFunc(c.rows, func(r *BoardRow) bool { return r.DoubtedID != "" }) {
 		notes = append(notes, "“须核查”："+doubtedWords+"。")
@@ -293,19 +313,19 @@ func (r *BoardRow) hasOtherRoll() bool {
 	return roll > 0 && roll != r.Homes
 }
 
-// hasUnevenMoney reports whether a reader who subtracts what is received from what is asked would not get what is open.
+// hasUnevenMoney reports whether a row has refunds, overpayments, or labour and goods.
 func (r *BoardRow) hasUnevenMoney() bool {
-	isUneven := func(m *BoardMoney) bool { return m != nil && m.Asked-m.Received != m.Open }
+	isUneven := func(m *collect.Dues) bool { return m != nil && m.Refunded+m.Overpaid+m.InKind > 0 }
 	return isUneven(r.Money) || isUneven(r.LiftMoney)
 }
 
-func describeOpen(sum *BoardSummary) string {
+func describeDues(sum *BoardSummary) string {
 	var parts []string
 	if sum.Money != nil {
-		parts = append(parts, "居民出资还差"+sum.Money.Open.Words())
+		parts = append(parts, "居民出资"+sum.Money.Describe())
 	}
 	if sum.LiftMoney != nil {
-		parts = append(parts, "加装电梯还差"+sum.LiftMoney.Open.Words())
+		parts = append(parts, "加装电梯"+sum.LiftMoney.Describe())
 	}
-	return strings.Join(parts, "，")
+	return strings.Join(parts, "；")
 }

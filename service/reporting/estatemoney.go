@@ -5,6 +5,7 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
 	"gongdi/service/schemes"
@@ -14,7 +15,9 @@ import (
 type EstateMoney struct {
 	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"the planned funding of the renewal; omitted until a published scheme names an amount"`
 	Collected *CollectedMoney `json:"collected,omitempty" doc:"the amounts that the estate's collections (筹资) ask for and have received; omitted while no collection asks for anything"`
-	Gifts     quantity.Fen    `json:"gifts_fen,omitempty" doc:"the amount paid on households' voluntary offers, less refunds, in fen; not included in collected"`
+	Gifts     quantity.Fen    `json:"gifts_fen,omitempty" doc:"the money paid on households' voluntary offers, in fen, before refunds; not included in collected"`
+
+	GiftsRefunded quantity.Fen `json:"gifts_refunded_fen,omitempty" doc:"the part of gifts_fen that was refunded"`
 }
 
 // PlannedMoney is the funding that an estate's published renewal schemes plan for, whether or not it has been received.
@@ -35,7 +38,7 @@ type PlannedSource struct {
 // CollectedMoney holds what an estate's open and closed fundraising collections (筹资) ask of its homes, and how much of
 // that has been paid.
 type CollectedMoney struct {
-	Asked   quantity.Fen         `json:"asked_fen"`
+	collect.Dues
 	Counted quantity.Fen         `json:"counted_fen" doc:"the sum of the homes' payments in fen, counting each home only up to the amount asked of it"`
 	Paid    quantity.BasisPoints `json:"paid_bp" doc:"counted_fen as a share of asked_fen, in hundredths of a percent, rounded down"`
 }
@@ -53,11 +56,11 @@ func (s *Service) ReadEstateMoney(ctx context.Context, estateID string) (EstateM
 		return money, err
 	}
 	if sum := sums[estateID]; sum.Asked > 0 {
-		money.Collected = &CollectedMoney{Asked: sum.Asked, Counted: sum.Counted,
-			Paid: quantity.ShareOf(sum.Counted, sum.Asked)}
+		money.Collected = &CollectedMoney{Dues: sum, Counted: sum.Counted(), Paid: quantity.ShareOf(sum.Counted(), sum.Asked)}
 	}
 	paid, err := funds.SumHouseholds(s.DB.Read(ctx), model.Purpose{Type: model.ForEstate, ID: estateID})
 	money.Gifts = paid.Gifts
+	money.GiftsRefunded = paid.GiftsRefunded
 	return money, err
 }
 

@@ -36,7 +36,8 @@ type EstateLedger struct {
 	Type     model.PurposeType `json:"type" enum:"estate,lift"`
 	ID       string            `json:"id"`
 	Label    string            `json:"label"`
-	Received quantity.Fen      `json:"received_fen" doc:"the amount received less refunds, in fen"`
+	Received quantity.Fen      `json:"received_fen" doc:"the money that came, less reversals, in fen; refunds are not deducted"`
+	Refunded quantity.Fen      `json:"refunded_fen" doc:"the money refunded, in fen"`
 	Spent    quantity.Fen      `json:"spent_fen"`
 	Balance  quantity.Fen      `json:"balance_fen"`
 }
@@ -114,7 +115,10 @@ func (s *Service) sumLedgers(ctx context.Context, at *Estate, lifts []EstateLedg
 	}
 	for _, l := range ledgers {
 		if i := slices.IndexFunc(totals, func(t funds.Total) bool { return t.Key == l.ID }); i >= 0 {
-			l.Received, l.Spent, l.Balance = totals[i].In-totals[i].Refunded, totals[i].Out, totals[i].Balance()
+			l.Received = totals[i].In
+			l.Refunded = totals[i].Refunded
+			l.Spent = totals[i].Out
+			l.Balance = totals[i].Balance()
 			booked = append(booked, l)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/vote"
 	"gongdi/service/complaints"
 	"gongdi/service/document"
@@ -268,7 +269,7 @@ func (s *Service) readMonthlyMoney(ctx context.Context, area string, month Month
 		return part, err
 	}
 	part := document.ReportPart{Title: "资金（分来源，截至月底）", Heads: workHeads("来源", "到账（元）", "退还（元）", "支出（元）"),
-		Note: "按凭证日期统计，含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。到账已扣除退还。"}
+		Note: "按凭证日期统计，含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。到账未扣除退还。"}
 	totals, err := s.Funds.Totals(ctx, funds.Filter{Area: area, Until: month.lastDay()}, funds.BySource)
 	var sums Sums
 	for _, t := range totals {
@@ -277,48 +278,49 @@ func (s *Service) readMonthlyMoney(ctx context.Context, area string, month Month
 	}
 	for _, m := range sums.withTotals().Money {
 		name := cmp.Or(model.Sources[m.Source], "合计")
-		part.Rows = append(part.Rows, []any{name, m.Received - m.Refunded, m.Refunded, m.Spent})
+		part.Rows = append(part.Rows, []any{name, m.Received, m.Refunded, m.Spent})
 	}
 	return part, err
 }
 
+// monthlyMoney returns the current month's table of money. The residents' sources get no rate: a payment to a
+// collection (筹资) makes its own pledge, so the rate would be 100 % whatever is missing.
 func monthlyMoney(bySource []Money) document.ReportPart {
 	part := document.ReportPart{Title: "资金（分来源，截至数据日）", Heads: workHeads("来源", "认缴（元）", "到账（元）", "退还（元）", "支出（元）")}
 	for _, m := range bySource {
 		name := model.Sources[m.Source]
 		if m.Source == "" {
 			name = "合计"
-		} else if m.Pledged > 0 {
+		} else if m.Pledged > 0 && model.MoneyGroupOf(m.Source) != model.FromResidents {
 			part.Bars = append(part.Bars, document.ReportBar{Label: name + "到账率", Money: true,
-				Share: document.Share{Part: int64(min(m.Received-m.Refunded, m.Pledged)), Base: int64(m.Pledged)}})
+				Share: document.Share{Part: int64(m.Paid), Base: int64(m.Pledged)}})
 		}
-		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received - m.Refunded, m.Refunded, m.Spent})
+		part.Rows = append(part.Rows, []any{name, m.Pledged, m.Received, m.Refunded, m.Spent})
 	}
-	part.Note = "含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。认缴为仍然有效的认缴，不是到账；到账已扣除退还；已冲销的凭证不计入。图为到账（元）占有效认缴的比例。"
+	part.Note = "含加装电梯的款项，不含捐物、投工投劳。支出只含经本系统记账的，不等于完成投资。认缴为仍然有效的认缴，不是到账；到账未扣除退还；已冲销的凭证不计入。"
+	if len(part.Bars) > 0 {
+		part.Note += "到账率为有效认缴中已到账、未退还的比例。"
+	}
 	return part
 }
 
 // addCollections adds to the monthly report the payment rate (出资率) of the estates' fund-raising collections (筹资): the
 // amount paid divided by the amount asked.
-//
-// The report's other money rates divide by the amount pledged. For a collection that would give too high a rate,
-// because a home that neither pledges nor pays would not be counted.
 func (s *Service) addCollections(ctx context.Context, part *document.ReportPart, ids []string) error {
-	var asked, counted quantity.Fen
+	var all collect.Dues
 	for some := range slices.Chunk(ids, waysAtOnce) {
 		sums, err := dues.SumEstates(s.DB.Read(ctx), some)
 		if err != nil {
 			return err
 		}
 		for _, sum := range sums {
-			asked += sum.Asked
-			counted += sum.Counted
+			all = all.Plus(sum)
 		}
 	}
-	if asked > 0 {
+	if all.Asked > 0 {
 		part.Bars = append(part.Bars, document.ReportBar{Label: "小区筹资出资率", Money: true,
-			Share: document.Share{Part: int64(counted), Base: int64(asked)}})
-		part.Note += fmt.Sprintf("小区筹资应出 %s 元，已交 %s 元，出资率以应出为基数。", asked, counted)
+			Share: document.Share{Part: int64(all.Counted()), Base: int64(all.Asked)}})
+		part.Note += "小区筹资" + all.Describe() + "；出资率以应收为基数，含折价，不含多交。"
 	}
 	return nil
 }

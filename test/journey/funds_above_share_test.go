@@ -243,8 +243,8 @@ func TestOnlyAHomesShareCanBeExceededAndTheExcessGoesBackAsCash(t *testing.T) {
 		l.Post(l.clerk, pledges+"/"+advanced+"/receipts", withFields(l.entry(1, "多"), fields{"source": "hpf", "above_share": true})).
 			Code(409, "above_pledge")
 		l.check(l.enterAboveShare(advanced, 500_00).Want(201)).Want(200)
-		l.Get(l.clerk, pledges+"/"+advanced).Has(`{"source":"hpf","amount_fen":6000000,"received_fen":6000000}`,
-			`{"source":"cash","amount_fen":0,"received_fen":50000,"refund_due_fen":50000}`)
+		l.Get(l.clerk, pledges+"/"+advanced).Has(`{"source":"hpf","amount_fen":6000000,"received_fen":6000000,"refunded_fen":0,"in_kind_fen":0}`,
+			`{"source":"cash","amount_fen":0,"received_fen":50000,"refunded_fen":0,"in_kind_fen":0,"refund_due_fen":50000}`)
 	})
 }
 

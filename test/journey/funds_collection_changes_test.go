@@ -227,7 +227,7 @@ func TestACollectionsProgressOnThePhoneFollowsItsHomes(t *testing.T) {
 		c.setAmount(1, 0)
 		c.onPhone(0).Has("已达到")
 		c.reverse(paid).Want(200)
-		c.onPhone(0).Has("已收到0.00元")
+		c.onPhone(0).Has("已收0元")
 	})
 }
 

@@ -38,7 +38,8 @@ func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
 		c.papers--
 		c.pay(2, 180000, "").Code(409, "receipt_known")
 
-		const figures = `"asked_fen":457100,"received_fen":330000,"counted_fen":300000,"share_bp":6563,` +
+		const figures = `"asked_fen":457100,"received_fen":330000,"refunded_fen":0,"in_kind_fen":0,` +
+			`"surplus_refunded_fen":0,"overpaid_fen":30000,"open_fen":157100,"counted_fen":300000,"share_bp":6563,` +
 			`"homes_asked":3,"homes_paid":2,"target_met":false`
 		project := c.Post(c.clerk, projects, object{"estate_id": c.estateID, "batch_year": 2021}).Want(201).Text("id")
 		for _, path := range []string{c.path(""), collectionsPath, c.inLedger("ledger"), projects + "/" + project} {

@@ -173,12 +173,12 @@ func TestAGiftAndACollectionAreTwoNamedSums(t *testing.T) {
 		c.Get(c.owners[2], "/api/v1/estates/"+c.estateID+"/funds").Has(both...)
 		for _, name := range []string{"ledger.pdf", "pledges.pdf"} {
 			paper := c.readLedgerPaper(t, name)
-			if !strings.Contains(paper, "已交300.00元") || !strings.Contains(paper, "居民自愿出资：已收到500.00元") {
+			if !strings.Contains(paper, "已收300元") || !strings.Contains(paper, "居民自愿出资：已收500元") {
 				t.Errorf("%s: %s", name, paper)
 			}
 		}
 		notice := c.Post(c.clerk, staffAPI+"ledger/publish", object{"purpose": object{"type": "estate", "id": c.estateID}})
-		c.Get(c.owners[2], "/api/v1/notices/"+notice.Text("notice_id")).Has("已收到300.00元", "居民自愿出资：已收到500.00元")
+		c.Get(c.owners[2], "/api/v1/notices/"+notice.Text("notice_id")).Has("已收300元", "居民自愿出资：已收500元")
 	})
 }
 

@@ -129,7 +129,7 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 		office, err := m.Funds.Certificate(t.Context(), m.caller(), owned)
 		apitest.Check(t, err)
 		if len(office) != 1 || len(office[0].Parts) != 1 || office[0].Parts[0].Pledged != 1000 ||
-			office[0].Parts[0].In != 0 || len(office[0].Vouchers) != 0 || office[0].Share != nil {
+			office[0].Parts[0].Received != 0 || len(office[0].Vouchers) != 0 || office[0].Share != nil {
 			t.Errorf("%+v", office)
 		}
 		names := office[0].Owners
@@ -149,7 +149,7 @@ func TestACertificateNamesNobodyElse(t *testing.T) {
 		apitest.Check(t, err)
 		all, err := m.Funds.CertificatesFor(t.Context(), m.caller(), purpose)
 		apitest.Check(t, err)
-		if len(all) != 2 || all[1].Parts[0].In != 200 || all[0].Number != office[0].Number {
+		if len(all) != 2 || all[1].Parts[0].Received != 200 || all[0].Number != office[0].Number {
 			t.Errorf("%+v", all)
 		}
 	})

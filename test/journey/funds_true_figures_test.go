@@ -19,7 +19,7 @@ func TestLabourIsInNoBalanceOfMoney(t *testing.T) {
 		c.start(nil)
 		c.check(c.pay(2, 1682_00, "cash")).Want(200)
 		c.check(c.pay(0, 626_00, "in_kind")).Want(200)
-		wantAt(t, c.Get(c.clerk, c.path("")), 2308_00, "received_fen") // Towards the target it counts as paid.
+		wantAt(t, c.Get(c.clerk, c.path("")), 2308_00, "counted_fen") // Towards the target it counts as paid.
 
 		phone := c.readOwnFunds().Lacks(`"in_kind"`)
 		wantAt(t, phone, 1682_00, "in_fen")
@@ -36,7 +36,7 @@ func TestLabourIsInNoBalanceOfMoney(t *testing.T) {
 		for _, path := range []string{c.inLedger("ledger.pdf"), staffAPI + "ledger.pdf"} {
 			wantPrinted(t, c.Get(c.clerk, path), note, "合计1,682.000.000.001,682.00", "合计1,682.000.001,682.00")
 		}
-		wantPrinted(t, c.Get(c.clerk, c.inLedger("ledger.pdf")), "已交2,308.00元")
+		wantPrinted(t, c.Get(c.clerk, c.inLedger("ledger.pdf")), "已收1,682元，另有折价626元，还差2,263元")
 		c.wantBoardCells("小区", "近七天变化", "到账 1,682.00 元")
 		notice := c.Post(c.clerk, staffAPI+"ledger/publish", object{"purpose": object{"type": "estate", "id": c.estateID}}).Want(200)
 		c.Get(c.clerk, staffAPI+"notices/"+notice.Text("notice_id")).Has(note).Lacks("| 626.00")

@@ -43,12 +43,18 @@ func newPlannedLift(h *apitest.App, shares ...int) *liftAccount {
 	return l
 }
 
-func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
+// newVotedLift returns a lift whose vote has passed, and which nobody has signed.
+func newVotedLift(h *apitest.App, shares ...int) *liftAccount {
 	l := newPlannedLift(h, shares...)
 	l.votes(l.plan, l.owners, func(motion apitest.Answer) {
 		l.vote = motion.Text("id")
 		l.Put(l.clerk, l.at("/motion"), map[string]any{"motion_id": motion.Text("id")}).Want(204)
 	})
+	return l
+}
+
+func newLiftAccount(h *apitest.App, shares ...int) *liftAccount {
+	l := newVotedLift(h, shares...)
 	for i := range shares {
 		l.signShare(i, 1)
 	}

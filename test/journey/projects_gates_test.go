@@ -403,7 +403,7 @@ func TestWhatHasComeInIsTheLedgersOwn(t *testing.T) {
 		apitest.Check(t, h.DB.Read(t.Context()).Raw(`SELECT COALESCE(SUM(CASE kind WHEN 'receipt' THEN amount
 ELSE -amount END), 0) FROM vouchers WHERE stage = 'booked' AND purpose_id = ?`, id).Scan(&want).Error)
 		seen := s.Get(s.clerk, path).Want(200)
-		if got := seen.Number("money_groups", 1, "received_fen"); want == 0 || got != want ||
+		if got := seen.Number("money_groups", 1, "received_fen") - seen.Number("money_groups", 1, "refunded_fen"); want == 0 || got != want ||
 			seen.Number("money_groups", 0, "planned_fen") != 450_000_00 {
 			t.Errorf("%v came in, shown %s", want, seen.Raw)
 		}

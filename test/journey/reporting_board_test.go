@@ -216,7 +216,7 @@ func TestTheBoardAddsUpAnEstatesCollectionsByYuan(t *testing.T) {
 		c.change("close").Want(200)
 		c.check(c.payBack(2, 10_000, "cash")).Want(200) // of what was left
 		wantPaid(6563, roof)
-		c.wantBoardCells("小区", "出资率", "0.6563", "近七天变化", "到账 3,400.00 元\n退还 400.00 元\n冲销 100.00 元")
+		c.wantBoardCells("小区", "出资率", "0.6563", "近七天变化", "到账 3,300.00 元\n退还 400.00 元")
 		gate := c.start(object{"title": "大门", "amount_fen": 1000})
 		wantPaid(4375, roof, gate)
 		c.change("cancel").Want(200)

@@ -137,7 +137,7 @@ func (y *ordinaryYear) wantMonthlyReport() {
 		"本年计划改造小区|个|—|0", "本年计划改造户数|户|—|0", "本年新开工小区|个|0|0", "本年新开工户数|户|0|0")
 	// A payment into a collection pledges what it pays: 1,000 + 1,000 + 400.
 	y.wantTable(path, "资金（分来源，截至数据日）", "直接出资|2,400.00|2,400.00|0.00|0.00", "合计|2,400.00|2,400.00|0.00|0.00")
-	y.wantPaper("reports/monthly.pdf", "46.87%", "小区筹资出资率40.00%", "应出6,000.00元，已交2,400.00元",
+	y.wantPaper("reports/monthly.pdf", "46.87%", "小区筹资出资率40.00%", "应收6,000元，已收2,400元",
 		"有1户的面积未填", "1个已开工的项目支付进度未填", "新增充电桩有1项内容的完成量未填")
 	overview := y.Get(y.clerk, staffAPI+"overview").Want(200)
 	wantAt(y.t, overview, 46.87, "renovation", "done_percent")

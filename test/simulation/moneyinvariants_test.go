@@ -103,7 +103,8 @@ func (w *world) checkCollection(p *pot) {
 	homes := filter(p.stakes, func(s *stake) bool { return s.isLiving() && s.amount > 0 })
 	asked := sumOf(homes, (*stake).agreed)
 	counted, got := asked-sumOf(homes, (*stake).toCome), w.get(w.street, "/staff/collections/"+p.id)
-	for key, want := range map[string]int{"asked_fen": asked, "counted_fen": counted, "received_fen": sumOf(p.stakes, (*stake).paid),
+	for key, want := range map[string]int{"asked_fen": asked, "counted_fen": counted,
+		"received_fen": sumOf(p.stakes, (*stake).received), "refunded_fen": sumOf(p.stakes, (*stake).refunded),
 		"homes_asked": len(homes), "homes_paid": len(homes) - len(filter(homes, hasToCome))} {
 		w.require(got.number(key) == want, "want %s %d: %s", key, want, got)
 	}

@@ -60,9 +60,8 @@ func NewCollectionHead(v *collection.View) CollectionHead {
 
 // CollectionProgress is the payment progress of a fund-raising collection (筹资): its totals and the share paid (出资率).
 type CollectionProgress struct {
-	Asked      quantity.Fen `json:"asked_fen"`
-	Received   quantity.Fen `json:"received_fen" doc:"the booked payments, less the refunds made before the collection ended"`
-	Counted    quantity.Fen `json:"counted_fen" doc:"received_fen without the amounts that homes paid above what was asked of them"`
+	collect.Dues
+	Counted    quantity.Fen `json:"counted_fen" doc:"asked_fen less open_fen: the homes' money, labour and goods, each home up to the amount asked of it"`
 	Share      int          `json:"share_bp" doc:"counted_fen divided by asked_fen (出资率), in hundredths of a percent, rounded down"`
 	HomesAsked int          `json:"homes_asked"`
 	HomesPaid  int          `json:"homes_paid" doc:"the number of homes that have paid in full"`
@@ -72,7 +71,7 @@ type CollectionProgress struct {
 // NewCollectionProgress converts the payment progress of a fund-raising collection (筹资) to its response body. The
 // argument target is the share to be reached, in basis points.
 func NewCollectionProgress(p collect.Progress, target int) CollectionProgress {
-	return CollectionProgress{Asked: p.Asked, Received: p.Received, Counted: p.Counted, Share: p.Share(),
+	return CollectionProgress{Dues: p.Dues, Counted: p.Counted(), Share: p.Share(),
 		HomesAsked: p.HomesAsked, HomesPaid: p.HomesPaid, TargetMet: p.Meets(target)}
 }
 
@@ -98,18 +97,16 @@ type AskedHomeBody struct {
 	Label      string         `json:"label"`
 	Area       *quantity.Area `json:"area_m2,omitempty" doc:"the home's floor area when the collection was published"`
 	Standard   quantity.Fen   `json:"standard_fen" doc:"the home's amount as computed from the collection's basis, before any exemption or correction"`
-	Asked      quantity.Fen   `json:"asked_fen"`
-	Exempt     bool           `json:"exempt"`
-	Promised   quantity.Fen   `json:"promised_fen"`
-	Received   quantity.Fen   `json:"received_fen" doc:"the booked payments, less the refunds made before the collection ended"`
-	Arriving   quantity.Fen   `json:"arriving_fen" doc:"the total of the receipts that await the second check"`
-	Unpaid     quantity.Fen   `json:"unpaid_fen" doc:"asked_fen less received_fen and arriving_fen, at least 0; this amount is not a debt"`
-	Leaving    quantity.Fen   `json:"leaving_fen" doc:"the total of the refunds that await the second check"`
-	Reversing  quantity.Fen   `json:"reversing_fen,omitempty" doc:"the total of the receipts whose reversal awaits the second check"`
-	Refunded   quantity.Fen   `json:"refunded_fen" doc:"the amount refunded to the home from the money left when the collection ended"`
-	RefundDue  quantity.Fen   `json:"refund_due_fen" doc:"the refund payable now: an overpayment or, after the collection has ended, the home's part of the remaining money"`
-	PledgeID   string         `json:"pledge_id,omitempty" doc:"the id that the home's pledge has or will have; omitted while the collection is a draft"`
-	RemitCode  string         `json:"remit_code,omitempty"`
+	collect.Dues
+	Exempt    bool         `json:"exempt"`
+	Promised  quantity.Fen `json:"promised_fen"`
+	Arriving  quantity.Fen `json:"arriving_fen" doc:"the total of the receipts that await the second check"`
+	Unpaid    quantity.Fen `json:"unpaid_fen" doc:"open_fen less arriving_fen, at least 0; this amount is not a debt"`
+	Leaving   quantity.Fen `json:"leaving_fen" doc:"the total of the refunds that await the second check"`
+	Reversing quantity.Fen `json:"reversing_fen,omitempty" doc:"the total of the receipts whose reversal awaits the second check"`
+	RefundDue quantity.Fen `json:"refund_due_fen" doc:"the refund payable now: an overpayment or, after the collection has ended, the home's part of the remaining money"`
+	PledgeID  string       `json:"pledge_id,omitempty" doc:"the id that the home's pledge has or will have; omitted while the collection is a draft"`
+	RemitCode string       `json:"remit_code,omitempty"`
 
 	Claim       quantity.Fen   `json:"refund_claim_fen" doc:"refund_due_fen plus the overpayment that the collection cannot refund yet"`
 	AreaChanged bool           `json:"area_changed,omitempty" doc:"true if the home's area was corrected and staff have yet to check the amount asked"`
@@ -125,9 +122,9 @@ type AskedHomeBody struct {
 // NewAskedHomeBody converts one home's line in a fund-raising collection (筹资) to its response body.
 func NewAskedHomeBody(h dues.AskedHome) AskedHomeBody {
 	body := AskedHomeBody{
-		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Asked: h.Asked, Exempt: h.IsExempt(),
-		Promised: h.Promised, Received: h.Received, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
-		Refunded: h.Refunded, RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
+		PropertyID: h.PropertyID, Label: h.Label, Area: h.Area, Standard: h.Standard, Dues: h.Dues(), Exempt: h.IsExempt(),
+		Promised: h.Promised, Arriving: h.Arriving, Unpaid: h.Unpaid(), Leaving: h.Leaving,
+		RefundDue: h.RefundDue, PledgeID: h.ID, RemitCode: funds.RemitCode(h.ID),
 		Claim: h.Claim, AreaChanged: h.AreaChanged, Declined: h.IsDeclined(), SaidPaidOn: h.SaidPaidOn,
 		MayPayLate: h.MayPayLate(), Reversing: h.Reversing,
 	}

@@ -7,6 +7,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 )
 
@@ -43,26 +44,25 @@ type OnlyIfBody struct {
 
 // PledgeBody is a pledge (认缴) with its status and payment totals.
 type PledgeBody struct {
-	ID          string             `json:"id"`
-	Status      funds.Status       `json:"status" enum:"@pledge_status"`
-	Purpose     PurposeBody        `json:"purpose"`
-	Version     int                `json:"plan_version,omitempty"`
-	Contributor ContributorBody    `json:"contributor"`
-	Sources     []PartBody         `json:"sources"`
-	Amount      quantity.Fen       `json:"amount_fen"`
-	Received    quantity.Fen       `json:"received_fen"`
-	Refunded    quantity.Fen       `json:"refunded_fen"`
-	ToCome      quantity.Fen       `json:"to_come_fen" doc:"the amount that may still be received; 0 for a pledge that has ended, unless a settlement (结算) asks for more"`
-	RefundDue   quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); expenses, refunds and reversals that await their second check are deducted"`
-	OnlyIf      *OnlyIfBody        `json:"only_if,omitempty"`
-	LapsesWhen  []funds.Lapse      `json:"lapses_when" enum:"@lapse"`
-	Because     funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
-	DueOn       quantity.Date      `json:"due_on,omitempty" format:"date"`
-	Ground      model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground"`
-	PayTo       *AccountBody       `json:"pay_to,omitempty" doc:"the bank account into which households pay, once staff have set one"`
-	RemitCode   string             `json:"remit_code" doc:"the code that the payer writes in the transfer's remark, so that the bank statement can be matched to this pledge"`
-	Words       string             `json:"notice" doc:"the explanatory text that is printed on every pledge"`
-	CreatedAt   time.Time          `json:"created_at"`
+	ID          string          `json:"id"`
+	Status      funds.Status    `json:"status" enum:"@pledge_status"`
+	Purpose     PurposeBody     `json:"purpose"`
+	Version     int             `json:"plan_version,omitempty"`
+	Contributor ContributorBody `json:"contributor"`
+	Sources     []PartBody      `json:"sources"`
+	Amount      quantity.Fen    `json:"amount_fen"`
+	collect.Takings
+	ToCome     quantity.Fen       `json:"to_come_fen" doc:"the amount that may still be received; 0 for a pledge that has ended, unless a settlement (结算) asks for more"`
+	RefundDue  quantity.Fen       `json:"refund_due_fen" doc:"the refund that can be entered now, for example because the pledge has ended or was overpaid, or under a settlement (结算); expenses, refunds and reversals that await their second check are deducted"`
+	OnlyIf     *OnlyIfBody        `json:"only_if,omitempty"`
+	LapsesWhen []funds.Lapse      `json:"lapses_when" enum:"@lapse"`
+	Because    funds.Lapse        `json:"lapsed_because,omitempty" enum:"@lapse"`
+	DueOn      quantity.Date      `json:"due_on,omitempty" format:"date"`
+	Ground     model.FiscalGround `json:"ground,omitempty" enum:"@fiscal_ground"`
+	PayTo      *AccountBody       `json:"pay_to,omitempty" doc:"the bank account into which households pay, once staff have set one"`
+	RemitCode  string             `json:"remit_code" doc:"the code that the payer writes in the transfer's remark, so that the bank statement can be matched to this pledge"`
+	Words      string             `json:"notice" doc:"the explanatory text that is printed on every pledge"`
+	CreatedAt  time.Time          `json:"created_at"`
 
 	OfferBody
 
@@ -113,9 +113,9 @@ type ContributorBody struct {
 
 // PartBody is the amount pledged from one funding source, and how much of it was received.
 type PartBody struct {
-	Source    model.Source `json:"source" enum:"@source"`
-	Amount    quantity.Fen `json:"amount_fen"`
-	Received  quantity.Fen `json:"received_fen" doc:"the amount received from this source, less refunds"`
+	Source model.Source `json:"source" enum:"@source"`
+	Amount quantity.Fen `json:"amount_fen"`
+	collect.Takings
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"for a pledge to a lift: the refund now payable to this source"`
 }
 
@@ -126,7 +126,7 @@ func Pledge(p funds.PledgeView) PledgeBody {
 		ID: p.ID, Status: st.Status, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID},
 		Version:     p.PlanVersion,
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.ContributorName},
-		Amount:      st.Pledged, Received: st.Received, Refunded: st.Refunded,
+		Amount:      st.Pledged, Takings: st.Takings.Sum(),
 		ToCome: st.StillToCome(), RefundDue: st.RefundDue, Leaving: st.SumLeaving(),
 		Reversing: st.SumReversing(), AwaitsSettlement: st.Refund.AwaitsSettlement,
 		Claim: st.Refund.Claim, Settlement: ownSettlement(st.Settlement, st.Line()),
@@ -143,7 +143,7 @@ func Pledge(p funds.PledgeView) PledgeBody {
 		b.PayTo = nil
 	}
 	for _, part := range p.ListPartsInUse() {
-		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Received: st.BySource[part.Source],
+		b.Sources = append(b.Sources, PartBody{Source: part.Source, Amount: part.Amount, Takings: st.Takings[part.Source],
 			RefundDue: st.Refund.BySource[part.Source]})
 	}
 	if p.Most != nil || p.LeastHomes != nil {

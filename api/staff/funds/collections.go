@@ -160,7 +160,7 @@ func (h *handlers) showCollection(ctx context.Context, c *model.Collection,
 			progress[home.Building] = &collect.Progress{}
 			body.Buildings = append(body.Buildings, collectionBuilding{Building: home.Building})
 		}
-		progress[home.Building].Add(home.Asked, home.Received)
+		progress[home.Building].Add(home.Dues())
 		claims[home.Building] += home.Claim
 		if c.Stage == model.CollectionOpen && home.IsToRemind(h.Funds.Now()) {
 			slips[home.Building]++

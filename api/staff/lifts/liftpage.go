@@ -11,6 +11,7 @@ import (
 	"gongdi/api/staff"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/complaints"
 	"gongdi/service/lifts"
 	"gongdi/service/registry"
@@ -53,10 +54,11 @@ type liftPageBody struct {
 }
 
 type liftMoneyBody struct {
-	IsBooked bool          `json:"booked" doc:"true if the lift's ledger has a booked entry" example:"true"`
-	Spent    quantity.Fen  `json:"spent_fen" doc:"the total of the booked expenses" example:"25000000"`
-	Held     quantity.Fen  `json:"held_fen" doc:"the balance of the lift's account" example:"9000000"`
-	DueOn    quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the homes should pay" example:"2027-01-20"`
+	collect.Dues               // of all homes
+	IsBooked     bool          `json:"booked" doc:"true if the lift's ledger has a booked entry" example:"true"`
+	Spent        quantity.Fen  `json:"spent_fen" doc:"the total of the booked expenses" example:"25000000"`
+	Held         quantity.Fen  `json:"held_fen" doc:"the balance of the lift's account" example:"9000000"`
+	DueOn        quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the homes should pay" example:"2027-01-20"`
 }
 
 func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.Body[liftPageBody], error) {
@@ -108,7 +110,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPat
 		return nil, err
 	}
 	m := &w.Facts.Money
-	body.Money = liftMoneyBody{IsBooked: m.IsBooked, Spent: m.Spent, Held: m.Held, DueOn: m.DueOn}
+	body.Money = liftMoneyBody{Dues: m.Dues, IsBooked: m.IsBooked, Spent: m.Spent, Held: m.Held, DueOn: m.DueOn}
 	body.NoticeID = cmp.Or(w.Facts.Publicity.ObjectedNoticeID, w.Facts.Publicity.NoticeID)
 	body.EndsOn = w.Facts.Publicity.EndsOn
 	if body.Homes, err = h.listHomesOfPlan(ctx, w); err != nil {

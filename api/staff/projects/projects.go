@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/service/projects"
 	"gongdi/service/support/versions"
@@ -283,11 +284,11 @@ type projectBody struct {
 }
 
 type moneyGroupBody struct {
-	Group    model.MoneyGroup `json:"group" enum:"@money_group"`
-	Name     string           `json:"name"`
-	Planned  quantity.Fen     `json:"planned_fen"`
-	Received quantity.Fen     `json:"received_fen"`
-	Booked   bool             `json:"booked" doc:"true if the estate's ledger (收支台账) has an entry for this group of sources"`
+	Group   model.MoneyGroup `json:"group" enum:"@money_group"`
+	Name    string           `json:"name"`
+	Planned quantity.Fen     `json:"planned_fen"`
+	collect.Takings
+	Booked bool `json:"booked" doc:"true if the estate's ledger (收支台账) has an entry for this group of sources"`
 }
 
 type passedBody struct {
@@ -332,8 +333,8 @@ func projectOf(v projects.View) projectBody {
 		b.HasFund = new(v.Fund == model.HasFund)
 	}
 	for _, g := range model.MoneyGroups {
-		received, isBooked := v.Received[g.Group]
-		b.Groups = append(b.Groups, moneyGroupBody{g.Group, g.Name, v.Planned(g.Group), received, isBooked})
+		takings, isBooked := v.Takings[g.Group]
+		b.Groups = append(b.Groups, moneyGroupBody{g.Group, g.Name, v.Planned(g.Group), takings, isBooked})
 	}
 	for _, d := range v.ListWaivers() {
 		b.Passed = append(b.Passed, passedBody{

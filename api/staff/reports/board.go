@@ -9,6 +9,7 @@ import (
 	"gongdi/api/body/waybody"
 	"gongdi/api/staff"
 	"gongdi/model"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
 	"gongdi/service/reporting"
 )
@@ -57,8 +58,8 @@ type boardBody struct {
 
 type boardSummary struct {
 	reporting.BoardSummary
-	Money     api.Maybe[reporting.BoardMoney] `json:"money" doc:"the sum of the estates' money; null if nothing is asked"`
-	LiftMoney api.Maybe[reporting.BoardMoney] `json:"lift_money" doc:"the sum of the estates' lift_money; null if nothing is asked"`
+	Money     api.Maybe[collect.Dues] `json:"money" doc:"the sum of the estates' money; null if nothing is asked"`
+	LiftMoney api.Maybe[collect.Dues] `json:"lift_money" doc:"the sum of the estates' lift_money; null if nothing is asked"`
 }
 
 func newBoardSummary(sum *reporting.BoardSummary) *boardSummary {
@@ -73,8 +74,8 @@ func newBoardSummary(sum *reporting.BoardSummary) *boardSummary {
 
 type boardItem struct {
 	reporting.BoardRow
-	Money     api.Maybe[reporting.BoardMoney]   `json:"money" doc:"the money of an estate's collections (筹资), without lifts; null if none asks for anything"`
-	LiftMoney api.Maybe[reporting.BoardMoney]   `json:"lift_money" doc:"the money of a lift, or of an estate's lifts; null until a home has signed, and for a lift that has ended"`
+	Money     api.Maybe[collect.Dues]           `json:"money" doc:"the money of an estate's collections (筹资), without lifts; null if none asks for anything"`
+	LiftMoney api.Maybe[collect.Dues]           `json:"lift_money" doc:"the money of a lift, or of an estate's lifts; null until a home has signed, and for a lift that has ended"`
 	Next      api.Maybe[reporting.BoardStep]    `json:"next" doc:"the next step; null if nothing is to be done"`
 	Consent   api.Maybe[reporting.BoardConsent] `json:"consent" doc:"the figures of one vote: on the scheme or the lift, else on willingness. Use it only for percentages and areas; it may not be the result that counts, which consent_state and bar give"`
 

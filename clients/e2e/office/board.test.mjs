@@ -75,10 +75,10 @@ test('the board shows each estate’s yuan and their sums, and the print has the
   }
   const paying = rows.find((row) => row.money?.open_fen)
   const { asked_fen: asked, received_fen: received, open_fen: open } = paying.money
-  assert.equal(
-    await read(rowOf(page, paying).locator('.paid')),
-    `已收${yuan(received)}/${yuan(asked)}元还差${yuan(open)}`,
-  )
+  const cell = await read(rowOf(page, paying).locator('.paid'))
+  assert.ok(cell.startsWith(`已收${yuan(received)}/${yuan(asked)}元还差${yuan(open)}`), cell)
+  const overpaid = rows.reduce((fen, row) => fen + (row.lift_money?.overpaid_fen ?? 0), 0)
+  assert.ok(overpaid && tile.includes(`多交${yuan(overpaid)}元`), tile)
   const rated = rows.find((row) => row.satisfaction?.valid)
   const { satisfied_percent: percent, satisfied, valid } = rated.satisfaction
   assert.equal(await read(rowOf(page, rated).locator('.rate')), `${percent}%${satisfied}/${valid}户`)

@@ -76,5 +76,5 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await resident.sees('退给您家750元')
   await submit('退还 750 元', { 收据号: '退款1' }, '登记')
   await book()
-  await page.getByText('已退 750 元').waitFor()
+  await page.getByText('已退 750', { exact: true }).waitFor()
 })

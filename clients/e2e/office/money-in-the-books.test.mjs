@@ -70,7 +70,7 @@ test('too much and a second payment are booked, and their refunds are offered on
 
   await at('street', pageOf(plan))
   await page.getByText('下一步：退还多交的钱').waitFor()
-  assert.match(await page.getByRole('region', { name: '资金' }).innerText(), /150,000[^]*另有多交\s*90,149.18/)
+  assert.match(await page.getByRole('region', { name: '资金' }).innerText(), /240,149.18[^]*多交 90,149.18 元/)
   await inspect(page, 'lift-overpaid')
   const owner = await openOwner(t, payers[1].openid, 'overpaid')
   await owner.sees('电梯的钱交多了，该退给您家90,000元')
@@ -95,7 +95,7 @@ test('too much and a second payment are booked, and their refunds are offered on
   await inspect(page, 'refund-twice')
   await click('返回')
   await page.getByRole('button', { name: '退还 149.18 元' }).waitFor({ state: 'detached' })
-  await page.getByText('到账已扣除退还').scrollIntoViewIfNeeded()
+  await page.getByText('，退还 149.18 元').scrollIntoViewIfNeeded()
   await inspect(page, 'refunded')
 })
 

@@ -88,7 +88,7 @@ test('a gift stands beside a collection, and the phone takes none while the amou
   const { page } = await at('community', '/estates/' + estate.id)
   await page.getByText('居民自愿出资', { exact: true }).waitFor()
   const money = await page.getByRole('region', { name: '资金', exact: true }).innerText()
-  assert.match(money, /筹资已交\s+0\.00[^]*居民自愿出资\s+500\.00 元/)
+  assert.match(money, /筹资已收\s+0\.00[^]*居民自愿出资\s+500\.00 元/)
   await inspect(page, 'offer-two-sums')
 
   const her = await phone(t, openid, { size })

@@ -154,7 +154,7 @@ test('the ranking shows the rate that orders it, and the overview keeps the trea
   )
 
   const row = async (name) => (await at('street', '/overview')).page.getByRole('row', { name }).innerText()
-  const residents = await row(/^居民认缴/)
+  const residents = await row(/^居民出资/)
   const pledge = {
     purpose: scope,
     contributor: { type: 'treasury', name: '县财政局' },
@@ -163,5 +163,5 @@ test('the ranking shows the rate that orders it, and the overview keeps the trea
   }
   await call(token, 'POST', '/pledges', pledge)
   assert.match(await row(/^财政资金/), /到账/)
-  assert.equal(await row(/^居民认缴/), residents)
+  assert.equal(await row(/^居民出资/), residents)
 })

@@ -34,7 +34,7 @@ test('a pledge is taken back, and its money goes back', async () => {
 
   const street = await at('street', '/funds/lift/' + plan.id)
   await street.click('撤回认缴：' + home.label)
-  await street.dialog.getByText('已经到账的 500.00 元要退还').waitFor()
+  await street.dialog.getByText('还有 500.00 元要退还').waitFor()
   await street.send('撤回')
   await street.click('退还 500.00 元')
   await street.dialog.getByLabel('银行流水号').fill('测试-退还')

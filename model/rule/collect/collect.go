@@ -1,4 +1,5 @@
-// Package collect computes what a collection (筹资) asks of each home, and the share that is paid (出资率).
+// Package collect computes what a collection (筹资) asks of each home, and compares what homes are asked for with what
+// came: 应收, 已收, 还差 and the share that is paid (出资率).
 package collect
 
 import (
@@ -102,16 +103,16 @@ func (r Rate) Apply(area quantity.Area) (quantity.Fen, bool) {
 
 // Progress compares the amounts that a collection asked for with the amounts paid.
 type Progress struct {
-	Asked, Received, Counted quantity.Fen
-	HomesAsked, HomesPaid    int
+	Dues
+	HomesAsked, HomesPaid int
 }
 
-// Add adds one home to the totals. An overpayment does not make up for other homes.
-func (p *Progress) Add(asked, received quantity.Fen) {
-	p.Asked, p.Received, p.Counted = p.Asked+asked, p.Received+received, p.Counted+min(asked, received)
-	if asked > 0 {
+// Add adds one home to the totals.
+func (p *Progress) Add(home Dues) {
+	p.Dues = p.Plus(home)
+	if home.Asked > 0 {
 		p.HomesAsked++
-		if received >= asked {
+		if home.Open == 0 {
 			p.HomesPaid++
 		}
 	}
@@ -123,7 +124,7 @@ func (p Progress) Share() int {
 	if p.Asked == 0 {
 		return 0
 	}
-	return int(p.Counted * Whole / p.Asked)
+	return int(p.Counted() * Whole / p.Asked)
 }
 
 // Meets reports whether the paid fraction of the amount that a collection asked for has reached target, which is in

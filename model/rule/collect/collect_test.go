@@ -53,24 +53,26 @@ func TestWholeYuanAreRoundedOnceAndAddUpToATotal(t *testing.T) {
 func TestOverpaymentCountsForNoOtherHome(t *testing.T) {
 	var p Progress
 	for _, home := range [][2]quantity.Fen{{120000, 150000}, {157100, 0}, {180000, 180000}, {0, 0}} {
-		p.Add(home[0], home[1])
+		p.Add(NewDues(home[0], Takings{Received: home[1]}, 0))
 	}
-	if p != (Progress{457100, 330000, 300000, 3, 2}) || p.Share() != 6563 || p.Meets(7000) {
+	want := Dues{Asked: 457100, Takings: Takings{Received: 330000}, Overpaid: 30000, Open: 157100}
+	if p != (Progress{want, 3, 2}) || p.Share() != 6563 || p.Meets(7000) {
 		t.Errorf("got %+v, share %d", p, p.Share())
 	}
 }
 
 func TestATargetIsMetWhenItIsReached(t *testing.T) {
-	if !(Progress{Asked: 1e6, Counted: 7e5}).Meets(7000) || (Progress{Asked: 1e6, Counted: 7e5 - 1}).Meets(7000) {
+	if !(Progress{Dues: Dues{Asked: 1e6, Open: 3e5}}).Meets(7000) ||
+		(Progress{Dues: Dues{Asked: 1e6, Open: 3e5 + 1}}).Meets(7000) {
 		t.Error("the edge is not at 70 %")
 	}
-	if (Progress{Asked: 100, Counted: 99}).Meets(0) || (Progress{}).Meets(0) {
+	if (Progress{Dues: Dues{Asked: 100, Open: 1}}).Meets(0) || (Progress{}).Meets(0) {
 		t.Error("without a target, less than everything was enough")
 	}
 }
 
 func TestResidentsCannotTellThatAllIsPaid(t *testing.T) {
-	all := Progress{Asked: 100, Counted: 100}
+	all := Progress{Dues: Dues{Asked: 100}}
 	if tenths, shown := all.PublicTenths(10); tenths != 9 || !shown {
 		t.Errorf("ten homes: %d, %v", tenths, shown)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/way"
 )
 
@@ -75,7 +76,6 @@ type Money struct {
 	IsBooked   bool          // the ledger has an entry
 
 	Paid, Spent quantity.Fen // Paid is the homes' payments less refunds
-	Asked       quantity.Fen // total asked: the signed shares, or after a settlement the homes' parts
 	// Owed is what the homes have yet to pay of the cost shares that they signed for. Once the lift has a final account
 	// (结算), it is what they owe under that account, including extra payments that they have not yet agreed to.
 	Owed        quantity.Fen
@@ -93,7 +93,7 @@ type Money struct {
 
 	Account, Vouchers, Settlement PendingCheck
 
-	Received quantity.Fen // the homes' payments less refunds, without labour and goods
+	Dues collect.Dues // the sum of the homes' dues
 
 	Held  quantity.Fen
 	Homes map[string]HomeMoney // by property id
@@ -101,8 +101,9 @@ type Money struct {
 
 // HomeMoney is what one home has paid, owes and is due back for a lift.
 type HomeMoney struct {
+	collect.Dues
 	Part  *quantity.Fen `json:"part_fen,omitempty" doc:"the home's part of the cost under the settlement (结算) in effect" example:"5100000"`
-	Paid  quantity.Fen  `json:"paid_fen" doc:"the home's booked payments, less refunds" example:"2000000"`
+	Paid  quantity.Fen  `json:"paid_fen" doc:"what counts towards the home's share: its booked payments, labour and goods, less refunds" example:"2000000"`
 	Owed  quantity.Fen  `json:"owed_fen" doc:"the unpaid amount of the home's signed share, or of part_fen after a settlement" example:"3100000"`
 	Claim quantity.Fen  `json:"refund_claim_fen" doc:"the whole refund owed to the home, including what the account cannot pay yet" example:"0"`
 

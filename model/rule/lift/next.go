@@ -222,7 +222,7 @@ func (f *Facts) nextOfPayment() *way.Step {
 		return f.onPage("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
 	}
 	step := f.onPage("collect_payments", "收取各户出资",
-		fmt.Sprintf("已交 %s 元，还有 %d 户共 %s 元未交。", m.Paid, m.OwingHomes, m.Owed), "登记交款")
+		fmt.Sprintf("%s；还有 %d 户共 %s 元未交。", m.Dues.DescribeReceived(), m.OwingHomes, m.Owed), "登记交款")
 	step.DueOn = m.DueOn
 	step.Waiting = m.DueOn >= f.Today
 	if !m.HasAccount {

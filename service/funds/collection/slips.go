@@ -28,7 +28,7 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, c *model.C
 	if err != nil {
 		return nil, err
 	}
-	v, err := newView(s.DB.Read(ctx), c, page.Homes, 0)
+	v, err := newView(s.DB.Read(ctx), c, page.Homes, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -52,7 +52,8 @@ func (s *Service) ListSlips(ctx context.Context, caller model.Caller, c *model.C
 				area = h.CheckedArea
 			}
 			slips.Homes = append(slips.Homes, document.Slip{Home: h.Label, Code: funds.RemitCode(h.ID), Area: area,
-				Asked: h.Asked, Paid: h.Received + h.Arriving, Arriving: h.Arriving, Corrected: h.Asked != h.Standard})
+				Asked: h.Asked, Paid: h.Received + h.Arriving, Arriving: h.Arriving, InKind: h.Takings.InKind,
+				Corrected: h.Asked != h.Standard})
 		}
 	}
 	if len(slips.Homes) == 0 {

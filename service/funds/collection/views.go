@@ -27,17 +27,17 @@ type View struct {
 func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (v *View, err error) {
 	db := s.DB.Read(ctx)
 	var homes []dues.AskedHome
-	var left quantity.Fen
+	var account *dues.Account
 	var obstacle string
 	if c.Stage == model.CollectionDraft {
 		homes, obstacle, err = s.previewHomes(db, c)
 	} else {
-		homes, left, err = dues.ListAskedHomes(db, c)
+		homes, account, err = dues.ListAskedHomes(db, c)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if v, err = newView(db, c, homes, left); err != nil {
+	if v, err = newView(db, c, homes, account); err != nil {
 		return nil, err
 	}
 	v.Obstacle = obstacle
@@ -45,9 +45,9 @@ func (s *Service) ViewCollection(ctx context.Context, c *model.Collection) (v *V
 	return v, s.decryptReasons(v.Homes)
 }
 
-// newView returns a collection with the given homes and their totals. left is the money that the collection still has.
-func newView(db *gorm.DB, c *model.Collection, homes []dues.AskedHome, left quantity.Fen) (*View, error) {
-	summary, err := dues.Summarize(db, c, homes, left)
+// newView returns a collection with the given homes and their totals. account is as in dues.Summarize.
+func newView(db *gorm.DB, c *model.Collection, homes []dues.AskedHome, account *dues.Account) (*View, error) {
+	summary, err := dues.Summarize(db, c, homes, account)
 	if err != nil {
 		return nil, err
 	}

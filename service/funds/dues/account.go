@@ -7,13 +7,14 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/settle"
 	"gongdi/service/funds/payout"
 )
 
 // HomeMoney holds a home's payments to a collection (筹资) and its refunds.
 type HomeMoney struct {
-	Received  quantity.Fen // booked receipts, less refunds made while the collection was running
+	Received  quantity.Fen // booked receipts, labour included, less refunds made while the collection was running
 	Refunded  quantity.Fen // booked refunds of the money left when the collection ended
 	Arriving  quantity.Fen // receipts that await their second check
 	Leaving   quantity.Fen // refunds that await their second check
@@ -22,10 +23,18 @@ type HomeMoney struct {
 	Claim     quantity.Fen // RefundDue plus the overpayment that the collection cannot refund yet
 
 	Refunds []model.PledgePart `gorm:"-"` // RefundDue by source
+
+	Takings collect.Takings `gorm:"-"` // what screens and papers show; set by SumPayments
+}
+
+func (m HomeMoney) compareWith(asked quantity.Fen) collect.Dues {
+	return collect.NewDues(asked, m.Takings, m.Refunded)
 }
 
 // SourcePayment holds a home's payments to a collection from one source of money.
 type SourcePayment struct {
+	CollectionID string
+
 	PledgeID string
 	Source   model.Source
 	Asked    quantity.Fen // the amount asked of the home, over all sources
@@ -45,7 +54,7 @@ func (p *SourcePayment) Held() quantity.Fen { return p.paidIn() - p.Refunded - p
 
 const (
 	isRemainder      = "EXISTS (SELECT 1 FROM collection_outlays o WHERE o.voucher_id = v.id)"
-	paymentsBySource = `SELECT v.pledge_id, v.source, MAX(h.asked) AS asked,
+	paymentsBySource = `SELECT v.pledge_id, v.source, MAX(h.collection_id) AS collection_id, MAX(h.asked) AS asked,
 SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'booked' THEN v.amount ELSE 0 END) AS received,
 SUM(CASE WHEN v.kind = 'receipt' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS arriving,
 SUM(CASE WHEN v.kind = 'refund' AND v.stage = 'entered' THEN v.amount ELSE 0 END) AS leaving,
@@ -78,6 +87,8 @@ func SumPayments(all []*SourcePayment) (m HomeMoney) {
 		m.Arriving, m.Leaving = m.Arriving+p.Arriving, m.Leaving+p.Leaving
 		m.Reversing += p.Reversing
 		m.Claim += p.Claim
+		m.Takings = m.Takings.Plus(
+			collect.NewTakings(p.Source == model.InKind, p.Received+p.Returned, p.Returned+p.Refunded))
 		if p.RefundDue > 0 {
 			m.Refunds = append(m.Refunds, model.PledgePart{Source: p.Source, Amount: p.RefundDue})
 		}

@@ -1,40 +1,71 @@
 package dues
 
 import (
-	"fmt"
-
 	"gorm.io/gorm"
+	"gorm.io/gorm/clause"
 
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 )
 
-// EstateSum holds the totals of an estate's open and closed collections (筹资).
-type EstateSum struct {
+// total holds the dues of all homes of one collection (筹资).
+type total struct {
 	EstateID string
-	Asked    quantity.Fen
-	Counted  quantity.Fen // the sum of each home's payments up to the amount asked, as in collect.Progress
+	Homes    int
+	Dues     collect.Dues
 }
 
-// countedOfHomes is the SQL sum of what the homes h of a fund-raising collection (筹资) have paid. It counts booked
-// payments, less refunds made while the collection was running, and each home only up to the amount asked of it.
+const askedByCollections = `SELECT c.id, c.estate_id, COUNT(*) AS homes, SUM(h.asked) AS asked
+FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
+WHERE ? AND ` + isStillAsked + " GROUP BY c.id, c.estate_id"
+
+// sumCollections returns the totals of the collections c that match an SQL condition. It loads only the homes that
+// have vouchers.
+func sumCollections(db *gorm.DB, where clause.Expr) ([]total, error) {
+	type askedRow struct {
+		ID, EstateID string
+		Homes        int
+		Asked        quantity.Fen
+	}
+	rows, err := store.All[askedRow](db, "what collections ask", askedByCollections, where)
+	if err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	payments, err := listPayments(db, "h.collection_id IN ?", slicex.Map(rows, func(r askedRow) string { return r.ID }))
+	if err != nil {
+		return nil, err
+	}
+	ofPayers := map[string]collect.Dues{}
+	for _, ofHome := range slicex.GroupBy(payments, func(p *SourcePayment) string { return p.PledgeID }) {
+		id := ofHome[0].CollectionID
+		ofPayers[id] = ofPayers[id].Plus(SumPayments(ofHome).compareWith(ofHome[0].Asked))
+	}
+	return slicex.Map(rows, func(r askedRow) total {
+		sum := ofPayers[r.ID]
+		sum.Open = r.Asked - sum.Counted()
+		sum.Asked = r.Asked
+		return total{EstateID: r.EstateID, Homes: r.Homes, Dues: sum}
+	}), nil
+}
+
+// SumEstates returns the dues of the open and closed collections of the given estates, by estate id.
+func SumEstates(db *gorm.DB, estateIDs []string) (map[string]collect.Dues, error) {
+	totals, err := sumCollections(db, gorm.Expr("c.estate_id IN ? AND c.stage IN ('open', 'closed')", estateIDs))
+	sums := map[string]collect.Dues{}
+	for _, t := range totals {
+		sums[t.EstateID] = sums[t.EstateID].Plus(t.Dues)
+	}
+	return sums, err
+}
+
+// countedOfHomes is collect.Dues.Counted of the homes h, for a condition in SQL.
 const countedOfHomes = `COALESCE(SUM((SELECT CASE WHEN ` + netPayment + ` > h.asked THEN h.asked
 ELSE ` + netPayment + ` END FROM vouchers v WHERE v.pledge_id = h.id AND v.stage = 'booked')), 0)`
 
-const sumsOfEstates = `SELECT c.estate_id, SUM(h.asked) AS asked, ` + countedOfHomes + ` AS counted
-FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
-WHERE c.estate_id IN ? AND c.stage IN ('open', 'closed') AND ` + isStillAsked + ` GROUP BY c.estate_id`
-
 const netPayment = `SUM(CASE WHEN v.kind = 'receipt' THEN v.amount
 WHEN v.kind = 'refund' AND NOT ` + isRemainder + ` THEN -v.amount ELSE 0 END)`
-
-// SumEstates returns the collection totals of the given estates, by estate id, in one SQL statement.
-func SumEstates(db *gorm.DB, estateIDs []string) (map[string]EstateSum, error) {
-	rows, err := store.All[EstateSum](db, fmt.Sprintf("the sum of the collections of %d estates", len(estateIDs)),
-		sumsOfEstates, estateIDs)
-	return slicex.KeyBy(rows, func(row EstateSum) string { return row.EstateID }), err
-}
 
 // HasOverpayment is the SQL condition that a home (alias h) has paid more to a collection (筹资) than it was asked for,
 // and the excess is not yet refunded. It is false if the home gave only labour or goods.

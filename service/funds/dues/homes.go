@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/service/registry"
 )
 
@@ -32,6 +33,9 @@ type AskedHome struct {
 
 // IsExempt reports whether staff have exempted the home from paying.
 func (h *AskedHome) IsExempt() bool { return h.Asked == 0 && h.Reason != "" }
+
+// Dues compares the amount asked of the home with what came from it.
+func (h *AskedHome) Dues() collect.Dues { return h.compareWith(h.Asked) }
 
 // Unpaid returns the part of the amount asked that the home has not paid. Receipts that await their second check count
 // as paid.
@@ -107,20 +111,19 @@ func ListHomesInScope(tx *gorm.DB, c *model.Collection) ([]AskedHome, error) {
 	return homes, err
 }
 
-// ListAskedHomes returns the homes of a published collection with their payments, and the money that the collection has
-// left.
-func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, left quantity.Fen, _ error) {
+// ListAskedHomes returns the homes of a published collection with their payments, and the collection's account.
+func ListAskedHomes(tx *gorm.DB, c *model.Collection) (homes []AskedHome, _ *Account, _ error) {
 	if err := tx.Raw(askedHomes+" ORDER BY p.sort_key, p.id", c.ID).Scan(&homes).Error; err != nil {
-		return nil, 0, fmt.Errorf("list the homes of collection %s: %w", c.ID, err)
+		return nil, nil, fmt.Errorf("list the homes of collection %s: %w", c.ID, err)
 	}
 	account, err := ReadAccount(tx, c, "")
 	if err != nil {
-		return nil, 0, err
+		return nil, nil, err
 	}
 	for i := range homes {
 		homes[i].HomeMoney = SumPayments(account.ByPledge[homes[i].ID])
 	}
-	return homes, account.SumLeft(), nil
+	return homes, account, nil
 }
 
 // ListHomesWhere returns the homes that collections (筹资) ask to pay, with their payments. where is an SQL condition on

@@ -52,9 +52,14 @@ func NotifyBooked(tx *gorm.DB, c *model.Collection, h *AskedHome, v *model.Vouch
 	news := map[model.VoucherKind]string{
 		model.Receipt: "您家的出资收到了", model.Refund: "筹资的钱退给您家了", model.Reversal: "社区更正了一笔记错的账",
 	}[v.Kind]
-	return NotifyOwners(tx, c, []AskedHome{*h}, news, now, func(*AskedHome) string {
-		return fmt.Sprintf("，%s元", v.Amount)
-	})
+	amount := fmt.Sprintf("，%s元", v.Amount)
+	if v.Source == model.InKind {
+		amount = fmt.Sprintf("，出工、出物折价%s元", v.Amount)
+	}
+	if v.Source == model.InKind && v.Kind == model.Receipt {
+		news = "您家出的工、物记下了"
+	}
+	return NotifyOwners(tx, c, []AskedHome{*h}, news, now, func(*AskedHome) string { return amount })
 }
 
 // AnnounceAccount tells the homes that have yet to pay (see AskedHome.IsToRemind) that the bank account for an estate's

@@ -26,13 +26,20 @@ const scopeLabel = `SELECT CONCAT(e.name, COALESCE(b.label, ''), COALESCE(u.labe
 LEFT JOIN units u ON u.id = ? LEFT JOIN buildings b ON b.id = COALESCE(u.building_id, ?) WHERE e.id = ?`
 
 // Summarize returns the totals of a fundraising collection (筹资) over its homes, with the name of the estate, building
-// or stairwell that it covers. left is the money that the collection still has.
-func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantity.Fen) (*Summary, error) {
-	v := &Summary{Collection: *c, Homes: homes, Left: left, HomeCount: len(homes)}
+// or stairwell that it covers. account is nil for a draft, and if only some homes are given.
+func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, account *Account) (*Summary, error) {
+	v := &Summary{Collection: *c, Homes: homes, HomeCount: len(homes)}
 	for i := range homes {
-		v.Progress.Add(homes[i].Asked, homes[i].Received)
+		v.Progress.Add(homes[i].Dues())
 		v.RefundDue += homes[i].RefundDue
 		v.Claim += homes[i].Claim
+	}
+	if account != nil {
+		v.Left = account.SumLeft()
+		v.Progress.Takings = collect.Takings{} // A retired home is not listed, but its money came and went back.
+		for _, ofHome := range account.ByPledge {
+			v.Progress.Takings = v.Progress.Takings.Plus(SumPayments(ofHome).Takings)
+		}
 	}
 	if err := db.Raw(scopeLabel, c.ScopeID, c.ScopeID, c.EstateID).Scan(&v.ScopeLabel).Error; err != nil {
 		return nil, fmt.Errorf("name scope %s: %w", c.ScopeID, err)
@@ -43,7 +50,7 @@ func Summarize(db *gorm.DB, c *model.Collection, homes []AskedHome, left quantit
 // DescribePublicProgress returns a Chinese description of a collection's progress for residents. It leaves out the
 // total that is asked for, which would reveal exemptions.
 func (v *Summary) DescribePublicProgress() string {
-	text := fmt.Sprintf("已收到%s元", v.Progress.Received)
+	text := collect.Dues{Takings: v.Progress.Takings}.DescribeReceived()
 	switch tenths, shown := v.Progress.PublicTenths(v.HomeCount); {
 	case shown && tenths == 0:
 		text += "，不到一成"
@@ -73,6 +80,6 @@ func (v *Summary) describeTarget() string {
 // DescribeProgress returns a Chinese description of a collection's progress for staff, with exact figures.
 func (v *Summary) DescribeProgress() string {
 	p := v.Progress
-	return fmt.Sprintf("应出%s元，已交%s元，计入%s元，出资率%s，%d户中%d户交齐%s", p.Asked, p.Received, p.Counted,
-		quantity.BasisPoints(p.Share()).String(), p.HomesAsked, p.HomesPaid, v.describeTarget())
+	return fmt.Sprintf("%s，出资率%s，%d户中%d户交齐%s", p.Describe(), quantity.BasisPoints(p.Share()).String(),
+		p.HomesAsked, p.HomesPaid, v.describeTarget())
 }

@@ -11,7 +11,6 @@ import (
 	"gongdi/internal/cache"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/quantity"
 	"gongdi/model/rule/collect"
 )
 
@@ -19,7 +18,7 @@ import (
 // An entry is used only while its version is unchanged, so every server replica sees a change at once. Writes never
 // read this cache.
 type Sums struct {
-	totals   cache.Cache[string, versioned[*total]]
+	totals   cache.Cache[string, versioned[[]total]]
 	accounts cache.Cache[string, versioned[*Account]]
 	orders   cache.Cache[string, versioned[[]ListedHome]]
 }
@@ -61,18 +60,6 @@ func readCached[T any](db *gorm.DB, from *cache.Cache[string, versioned[T]], c *
 	return value, err
 }
 
-type total struct {
-	Homes                    int
-	Asked, Received, Counted quantity.Fen
-}
-
-const totalOfCollection = `SELECT COUNT(*) AS homes, COALESCE(SUM(asked), 0) AS asked,
-COALESCE(SUM(paid), 0) AS received, COALESCE(SUM(CASE WHEN paid > asked THEN asked ELSE paid END), 0) AS counted
-FROM (SELECT MAX(h.asked) AS asked, ` + netPayment + ` AS paid
-FROM collections c JOIN collection_homes h ON h.collection_id = c.id JOIN properties p ON p.id = h.property_id
-LEFT JOIN vouchers v ON v.pledge_id = h.id AND v.stage = 'booked'
-WHERE c.id = ? AND ` + isStillAsked + ` GROUP BY h.property_id) homes`
-
 // ReadOwnHome returns a home of a collection as its owner sees it. Refunds are included unless they go to a former
 // owner.
 func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, now time.Time) (*AskedHome, error) {
@@ -81,7 +68,8 @@ func (s *Sums) ReadOwnHome(db *gorm.DB, c *model.Collection, propertyID string, 
 	case err != nil:
 		return nil, err
 	case h.SellerKeeps:
-		h.HomeMoney = HomeMoney{Received: h.Received, Arriving: h.Arriving}
+		kept := collect.Takings{Received: h.Received - h.Takings.InKind, InKind: h.Takings.InKind}
+		h.HomeMoney = HomeMoney{Received: h.Received, Arriving: h.Arriving, Takings: kept}
 		return h, nil
 	}
 	return h, s.addRefunds(db, c, now, h)
@@ -151,7 +139,7 @@ func (s *Sums) ReadHomes(db *gorm.DB, c *model.Collection, propertyIDs []string,
 // to show its public progress.
 func (s *Sums) SummarizeForOwner(db *gorm.DB, c *model.Collection, propertyIDs []string,
 	now time.Time) (*Summary, error) {
-	v, err := Summarize(db, c, nil, 0)
+	v, err := Summarize(db, c, nil, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -162,13 +150,12 @@ func (s *Sums) SummarizeForOwner(db *gorm.DB, c *model.Collection, propertyIDs [
 		}
 		v.Homes = append(v.Homes, *h)
 	}
-	sum, err := readCached(db, &s.totals, c, now, func() (*total, error) {
-		return store.One[total](db, "the total of collection "+c.ID, totalOfCollection, c.ID)
+	totals, err := readCached(db, &s.totals, c, now, func() ([]total, error) {
+		return sumCollections(db, gorm.Expr("c.id = ?", c.ID))
 	})
-	if err != nil {
-		return nil, err
+	if len(totals) > 0 {
+		v.HomeCount = totals[0].Homes
+		v.Progress.Dues = totals[0].Dues
 	}
-	v.HomeCount = sum.Homes
-	v.Progress = collect.Progress{Asked: sum.Asked, Received: sum.Received, Counted: sum.Counted}
-	return v, nil
+	return v, err
 }

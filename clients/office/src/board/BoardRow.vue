@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { listBeside } from '../funds/takings'
 import { sayBase } from '../surveys/estateRate'
 import { beginErrand, newEstateOwner, newLiftOwner, type WayOwner } from '../way/errand'
 import { indexOfStage, type Stages } from '../way/stages'
@@ -138,6 +139,7 @@ const stageAge = computed((): string => {
           还差 {{ shortYuan(money.open_fen) }}
         </small>
         <small v-else>已收齐</small>
+        <small v-for="words in listBeside(money)" :key="words">{{ words }}</small>
       </template>
       <small v-else>—</small>
     </td>

@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import type { Schema } from '../api/client'
+import { describeBeside } from '../funds/takings'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES } from '../words'
@@ -58,13 +59,14 @@ const causes = computed((): string[] => {
       </h2>
       <small>应收</small> <small>已收</small> <small title="按户相加，一户多交不抵别户">各户还差</small>
       <template v-for="{ name, note, money } in sums" :key="name">
-        <span
+        <span class="name"
           >{{ name }} <small>{{ note }}</small></span
         >
         <template v-if="money">
           <b>{{ shortYuan(money.asked_fen) }}</b>
           <b>{{ shortYuan(money.received_fen) }}</b>
           <b :class="{ amber: money.open_fen }">{{ shortYuan(money.open_fen) }}</b>
+          <small v-if="describeBeside(money)" class="beside">{{ describeBeside(money) }}</small>
         </template>
         <template v-else><small v-for="column in 3" :key="column">—</small></template>
       </template>
@@ -135,11 +137,17 @@ small {
   text-align: right;
   white-space: nowrap;
 }
-.sums > :nth-child(4n + 1) {
+.sums > h2,
+.sums > .name {
   text-align: left;
 }
 .summary > .sums > small {
   margin: 0;
+}
+.summary > .sums > .beside {
+  grid-column: 1 / -1;
+  margin-top: -8px;
+  white-space: normal;
 }
 .sums b {
   font-size: 20px;
@@ -168,8 +176,12 @@ small {
     grid-template-columns: repeat(3, 1fr);
     gap: 0 6px;
   }
-  .sums > :nth-child(4n + 1) {
+  .sums > h2,
+  .sums > .name {
     grid-column: 1 / -1;
+  }
+  .summary > .sums > .beside {
+    margin-top: 0;
   }
   .sums b {
     font-size: 14px;

@@ -20,7 +20,7 @@ const props = defineProps<{ collection: Detail; homes: Home[]; chosen?: string }
 const emit = defineEmits<{ changed: []; pay: [home: Home] }>()
 const AT_A_GLANCE = 24
 const FILTERS: Record<string, (home: Home) => boolean> = {
-  未交齐: (home) => home.received_fen < home.asked_fen,
+  未交齐: (home) => home.open_fen > 0,
   说已交: (home) => !!home.said_paid_on,
   不出: (home) => home.declined,
   待退: (home) => home.refund_claim_fen > 0,

@@ -32,7 +32,7 @@ const c = computed(() => data.value?.collection)
 const homes = computed(() => data.value?.homes ?? [])
 const takesLatePayments = computed((): boolean => homes.value.some((home) => home.may_pay_late))
 const unpaid = computed((): string => {
-  const sums = homes.value.map((home) => home.asked_fen - home.received_fen).filter((fen) => fen > 0)
+  const sums = homes.value.map((home) => home.open_fen).filter((fen) => fen > 0)
   return `${sums.length} 户共 ${shortYuan(sums.reduce((sum, fen) => sum + fen, 0))} 元`
 })
 const ledger = computed((): string => '/funds/estate/' + c.value?.estate_id)

@@ -23,7 +23,7 @@ const stairwells = computed(() => groupByStairwell(props.homes))
       <tr>
         <th>{{ stairwell[0]!.building }}{{ stairwell[0]!.unit }}</th>
         <th class="n">应出</th>
-        <th class="n">{{ isDraft ? '面积（㎡）' : '已交' }}</th>
+        <th class="n">{{ isDraft ? '面积（㎡）' : '已收' }}</th>
         <th class="reply">{{ isDraft ? '原因' : '居民回复' }}</th>
       </tr>
       <template v-for="home in stairwell" :key="home.property_id">
@@ -34,14 +34,17 @@ const stairwells = computed(() => groupByStairwell(props.homes))
           <td class="n" :class="{ soft: home.exempt }">{{ home.exempt ? '免交' : shortYuan(home.asked_fen) }}</td>
           <td v-if="isDraft" class="n">{{ home.area_m2 ? area(home.area_m2) : '不明' }}</td>
           <td v-else class="n">
-            <small v-if="home.received_fen && home.unpaid_fen && !home.arriving_fen" class="missing"
+            <small v-if="home.open_fen < home.asked_fen && home.unpaid_fen && !home.arriving_fen" class="missing"
               >差 {{ shortYuan(home.unpaid_fen) }}
             </small>
-            <b v-if="home.received_fen >= home.asked_fen && home.received_fen" class="met-w">
+            <b v-if="!home.open_fen && (home.received_fen || home.in_kind_fen)" class="met-w">
               <LineIcon name="check" /> {{ shortYuan(home.received_fen) }}
             </b>
             <b v-else-if="home.received_fen">{{ shortYuan(home.received_fen) }}</b>
             <span v-else-if="!home.arriving_fen && !home.exempt" class="soft">—</span>
+            <small v-if="home.in_kind_fen" class="short">另有折价 {{ shortYuan(home.in_kind_fen) }}</small>
+            <small v-if="home.refunded_fen" class="short">已退 {{ shortYuan(home.refunded_fen) }}</small>
+            <small v-if="home.overpaid_fen" class="short">多交 {{ shortYuan(home.overpaid_fen) }}</small>
             <div v-if="home.arriving_fen" class="soft"><small>待复核</small> {{ shortYuan(home.arriving_fen) }}</div>
           </td>
           <td class="reply">
@@ -58,7 +61,6 @@ const stairwells = computed(() => groupByStairwell(props.homes))
               <small v-if="home.leaving_fen" class="short">另有 {{ shortYuan(home.leaving_fen) }} 元退还待复核</small>
             </template>
             <small v-else-if="home.leaving_fen">退还待复核</small>
-            <small v-else-if="home.refunded_fen">已退 {{ shortYuan(home.refunded_fen) }} 元</small>
             <span v-else-if="findReply(home)" class="tag" :class="findReply(home)!.look">{{
               findReply(home)!.words
             }}</span>

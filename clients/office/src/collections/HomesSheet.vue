@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
+import { describeBeside, type Takings } from '../funds/takings'
 import PrintSheet from '../parts/PrintSheet.vue'
 import OwnerPhones from '../registry/OwnerPhones.vue'
 import { opening } from '../registry/reveal'
@@ -15,13 +16,18 @@ const props = defineProps<{
   leftOut: string
   isLoading: boolean
 }>()
-const SUMS = { asked_fen: '应出', received_fen: '已交', arriving_fen: '待复核', unpaid_fen: '还差' } as const
+const SUMS = { asked_fen: '应出', received_fen: '已收', arriving_fen: '待复核', unpaid_fen: '还差' } as const
 const printedAt = ref<Date>()
 const isRequested = ref(false)
 const unopened = computed(
   (): number => props.homes.filter((home) => opening.value?.homes.has(home.property_id) === false).length,
 )
-const total = (field: keyof typeof SUMS): number => props.homes.reduce((fen, home) => fen + home[field], 0)
+const total = (field: keyof typeof SUMS | keyof Takings): number =>
+  props.homes.reduce((fen, home) => fen + home[field], 0)
+const BESIDE = ['refunded_fen', 'surplus_refunded_fen', 'overpaid_fen', 'in_kind_fen'] as const
+const besideTotal = computed((): string =>
+  describeBeside(Object.fromEntries(BESIDE.map((field) => [field, total(field)]))),
+)
 
 /** A payment that awaits its check comes before the home's reply, so that nobody rings a home that has paid. */
 function describePayment(home: Home): string | undefined {
@@ -32,7 +38,7 @@ function describePayment(home: Home): string | undefined {
 
 function describe(home: Home): string {
   const refund = home.refund_claim_fen && `应退 ${yuan(home.refund_claim_fen)} 元`
-  return [home.exempt && '免交', describePayment(home), refund].filter(Boolean).join('，')
+  return [home.exempt && '免交', describeBeside(home), describePayment(home), refund].filter(Boolean).join('，')
 }
 
 async function print(): Promise<void> {
@@ -83,7 +89,7 @@ watch(
         <tr>
           <th :colspan="opening ? 2 : 1">合计</th>
           <th v-for="(_, field) in SUMS" :key="field" class="n">{{ yuan(total(field)) }}</th>
-          <td />
+          <td>{{ besideTotal }}</td>
         </tr>
       </tbody>
     </table>

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { listBeside } from '../funds/takings'
 import { shortYuan } from '../funds/till'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
@@ -36,10 +37,11 @@ const arriving = computed((): number => props.homes.reduce((fen, home) => fen + 
     />
     <p class="across soft sums">
       <span>
-        已交 <b>{{ shortYuan(collection.counted_fen) }}</b> / {{ shortYuan(collection.asked_fen) }} 元
+        已收 <b>{{ shortYuan(collection.received_fen) }}</b> / {{ shortYuan(collection.asked_fen) }} 元
       </span>
+      <span v-for="words in listBeside(collection)" :key="words">{{ words }}</span>
       <span v-if="arriving">{{ shortYuan(arriving) }} 元待复核，未计入</span>
-      <span v-if="collection.left_fen !== collection.counted_fen">结余 {{ shortYuan(collection.left_fen) }} 元</span>
+      <span v-if="collection.left_fen !== collection.received_fen">结余 {{ shortYuan(collection.left_fen) }} 元</span>
       <span v-if="collection.refund_claim_fen" class="late">待退 {{ shortYuan(collection.refund_claim_fen) }} 元</span>
     </p>
   </section>

@@ -1,4 +1,6 @@
 <script setup lang="ts">
+import { describeReceived } from '../funds/takings'
+import { shortYuan } from '../funds/till'
 import BarLine from '../parts/BarLine.vue'
 import { count, yuan } from '../words'
 import { percent, type Collection } from './collection'
@@ -23,7 +25,7 @@ defineProps<{ collection: Collection }>()
       <span v-if="collection.target_bp" class="tag" :class="collection.target_met ? 'done' : 'wait'">
         {{ collection.target_met ? '已达到' : '未达到' }}目标 {{ percent(collection.target_bp) }}
       </span>
-      <span>计入 {{ yuan(collection.counted_fen) }} / 应出 {{ yuan(collection.asked_fen) }} 元</span>
+      <span>应收 {{ shortYuan(collection.asked_fen) }} 元，{{ describeReceived(collection) }}</span>
       <span>交齐 {{ count(collection.homes_paid) }} / {{ count(collection.homes_asked) }} 户</span>
       <span v-if="collection.refund_claim_fen" class="late">待退 {{ yuan(collection.refund_claim_fen) }} 元</span>
     </p>

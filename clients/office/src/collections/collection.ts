@@ -13,7 +13,7 @@ export const percent = (hundredths: number) => `${hundredths / 100}%`
 export function findReply(home: Home): { words: string; look: string } | undefined {
   if (home.said_paid_on) return { words: '说已交', look: 'wait' }
   if (home.declined) return { words: home.decline_noted_at ? '不出（代记）' : '这次不出', look: 'none' }
-  return home.promised_fen > home.received_fen ? { words: '愿意出', look: 'note' } : undefined
+  return home.promised_fen > home.asked_fen - home.open_fen ? { words: '愿意出', look: 'note' } : undefined
 }
 
 export const listSaidPaid = (homes: Home[]): string[] =>
@@ -27,7 +27,6 @@ export const describeHome = (home: Home): string =>
     home.checked_area_m2 && `面积已更正为 ${area(home.checked_area_m2)} ㎡`,
     home.refund_claim_fen && `应退 ${yuan(home.refund_claim_fen)} 元`,
     home.refund_to_seller && '退款归原产权人',
-    home.refunded_fen && `已退 ${yuan(home.refunded_fen)} 元`,
     home.leaving_fen && `退还 ${yuan(home.leaving_fen)} 元待复核`,
     home.reversing_fen && `冲销 ${yuan(home.reversing_fen)} 元待复核`,
   ]

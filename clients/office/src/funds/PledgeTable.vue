@@ -6,7 +6,8 @@ import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, fullDay, yuan } from '../words'
-import { formatPledged, formatReceived, isUnpriced, nameKind } from './offers'
+import { formatPledged, formatReceived, isUnpriced, nameKind, nameStatus } from './offers'
+import { listBeside } from './takings'
 import { describePayer } from './payers'
 import { whoPledged, type Pledge } from './purpose'
 import VoucherForm from './VoucherForm.vue'
@@ -55,7 +56,7 @@ const certificate = useAction((p: Pledge) =>
       <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="p in pledges" :key="p.id">
-          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ CODES.pledge_status[p.status] }}</span> <span v-if="p.said_paid_on" class="tag wait">{{ fullDay(p.said_paid_on) }}说已交</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}</td>
+          <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ nameStatus(p) }}</span> <span v-if="p.said_paid_on" class="tag wait">{{ fullDay(p.said_paid_on) }}说已交</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td>
           <td class="n row-actions">
             <button v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" @click="grounded = p">出资依据</button>
             <RouterLink v-if="p.collection_id" :to="'/funds/collections/' + p.collection_id">{{ p.collection_title }}</RouterLink>
@@ -66,7 +67,7 @@ const certificate = useAction((p: Pledge) =>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
             <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
             <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>
-            <button v-if="p.received_fen" class="link" :disabled="certificate.busy.value" @click="certificate.run(p)">证明</button>
+            <button v-if="p.received_fen || p.in_kind_fen" class="link" :disabled="certificate.busy.value" @click="certificate.run(p)">证明</button>
           </td>
         </tr>
       </tbody>
@@ -76,7 +77,7 @@ const certificate = useAction((p: Pledge) =>
     <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
     <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
     <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
-      <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen">已经到账的 {{ yuan(withdrawn.received_fen) }} 元要退还。</template></p>
+      <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen > withdrawn.refunded_fen">已经到账的钱，还有 {{ yuan(withdrawn.received_fen - withdrawn.refunded_fen) }} 元要退还。</template></p>
     </DeedDialog>
     <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="closeEntry" />
   </section>

@@ -1,5 +1,6 @@
 import { CODES, yuan } from '../words'
 import type { Pledge } from './purpose'
+import { describeReceived } from './takings'
 
 const isInKind = (pledge: Pledge): boolean => pledge.sources.every(({ source }) => source === 'in_kind')
 
@@ -8,8 +9,13 @@ export const isUnpriced = (pledge: Pledge): boolean => isInKind(pledge) && !pled
 
 export const formatPledged = (pledge: Pledge): string => (isUnpriced(pledge) ? '不折价' : yuan(pledge.amount_fen))
 
-export const formatReceived = (pledge: Pledge): string =>
-  isUnpriced(pledge) ? '' : yuan(pledge.received_fen - pledge.refunded_fen)
+export const formatReceived = (pledge: Pledge): string => (isInKind(pledge) ? '' : yuan(pledge.received_fen))
+
+const IN_KIND_STATUSES: Record<string, string> = { part_received: '部分提供', received: '已提供' }
+
+/** Labour and goods are never said to be 到账. */
+export const nameStatus = (pledge: Pledge): string =>
+  (isInKind(pledge) && IN_KIND_STATUSES[pledge.status]) || CODES.pledge_status[pledge.status]!
 
 export function nameKind(offer: Pledge): string {
   if (!isInKind(offer)) return '出钱'
@@ -20,8 +26,8 @@ function describeSum(offer: Pledge): string {
   if (isUnpriced(offer)) return ''
   const sum = yuan(offer.amount_fen) + ' 元'
   if (isInKind(offer)) return '折 ' + sum
-  if (offer.status === 'received') return '已交 ' + sum
-  return offer.status === 'part_received' ? `${sum}，已交 ${formatReceived(offer)} 元` : sum
+  if (!offer.received_fen) return sum
+  return offer.status === 'received' ? describeReceived(offer) : `${sum}，${describeReceived(offer)}`
 }
 
 /** An offer's sum, if it has one, and its giver's words. */

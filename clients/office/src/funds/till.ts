@@ -49,7 +49,7 @@ export async function findDues(till: Till, q: string, corrected?: Voucher): Prom
     const { items } = await want(api.GET('/api/v1/staff/collections/{id}/homes', { params }))
     return items.map((home) => {
       const leftOut = freed(home.pledge_id) + (home.reversing_fen ?? 0)
-      const open = Math.max(home.asked_fen - home.received_fen - home.arriving_fen + leftOut, 0)
+      const open = Math.max(home.open_fen - home.overpaid_fen - home.arriving_fen + leftOut, 0)
       return {
         propertyId: home.property_id,
         pledgeId: home.pledge_id!,

@@ -45,7 +45,9 @@ const papers = computed(() => {
 const sums = computed(() => {
   const columns: { head: string; fenOf: (row: Row) => number | undefined; isAmber?: boolean }[] = []
   if (showsPayments.value) {
-    columns.push({ head: isSettled.value ? '应补' : '还差', fenOf: (row) => row.owed_fen, isAmber: true })
+    columns.push({ head: '折价', fenOf: (row) => row.in_kind_fen })
+    columns.push({ head: '已退', fenOf: (row) => row.refunded_fen })
+    columns.push({ head: isSettled.value ? '应补' : '还差', fenOf: (row) => row.open_fen, isAmber: true })
     columns.push({ head: '应退', fenOf: (row) => row.refund_claim_fen, isAmber: true })
   } else if (props.isFull || isSigning.value) {
     columns.push({ head: '年运行费', fenOf: (row) => row.state?.yearly_fen })
@@ -57,7 +59,7 @@ const sums = computed(() => {
   }
   return columns.filter((column) => rows.value.some(column.fenOf))
 })
-const dueOf = (row: Row): number => (showsPayments.value ? row.due : (row.state?.share_fen ?? 0))
+const dueOf = (row: Row): number => (showsPayments.value ? row.asked_fen || row.due : (row.state?.share_fen ?? 0))
 const write = computed(() => (rows.value.some((row) => dueOf(row) % 100 || row.paid_fen % 100) ? yuan : shortYuan))
 const total = (fenOf: (row: Row) => number | undefined): string => write.value(sumOf(rows.value.map(fenOf)))
 const most = computed(() => Math.max(1, ...rows.value.map((row) => row.due)))
@@ -108,7 +110,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
           <th v-if="showsAnswers">{{ page ? '愿不愿意出' : '想不想装' }}（不是表决）</th>
           <th v-for="head in papers" :key="head">{{ head }}</th>
           <template v-if="showsPayments">
-            <th class="n">已交</th>
+            <th class="n">已收</th>
             <td />
           </template>
           <th v-for="({ head }, i) in sums" :key="i" class="n cut" :title="head">{{ head }}</th>
@@ -141,7 +143,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
             </template>
           </td>
           <template v-if="showsPayments">
-            <td class="n">{{ row.paid_fen ? write(row.paid_fen) : row.due ? '—' : '' }}</td>
+            <td class="n">{{ row.received_fen ? write(row.received_fen) : row.due ? '—' : '' }}</td>
             <td class="bar">
               <BarLine
                 v-if="row.due"
@@ -166,7 +168,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
             {{ kind === 'agreement' ? `${page!.agreement.signed}/${page!.agreement.paying} 户` : '' }}
           </td>
           <template v-if="showsPayments">
-            <td class="n">{{ total((row) => row.paid_fen) }}</td>
+            <td class="n">{{ total((row) => row.received_fen) }}</td>
             <td />
           </template>
           <td v-for="({ fenOf }, i) in sums" :key="i" class="n">{{ total(fenOf) }}</td>

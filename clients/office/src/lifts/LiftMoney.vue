@@ -2,6 +2,7 @@
 import { computed } from 'vue'
 import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
+import { describeBeside } from '../funds/takings'
 import { shortYuan } from '../funds/till'
 import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
@@ -17,12 +18,12 @@ defineEmits<{ settle: [] }>()
 const id = props.page.plan.id!
 const rows = computed(() => listRows(props.page.homes, props.page))
 const payers = computed(() => rows.value.filter((row) => row.due > 0))
-/** What homes have paid above their shares pays for no other home. A settlement shows it as a balance instead. */
-const excess = computed((): number =>
-  sumOf(rows.value.map((row) => (row.part_fen === undefined && row.due ? Math.max(row.paid_fen - row.due, 0) : 0))),
-)
-const paid = computed((): number => sumOf(rows.value.map((row) => row.paid_fen)) - excess.value)
 const due = computed((): number => sumOf(rows.value.map((row) => row.due)))
+const money = computed(() => props.page.money)
+/** A lift that has ended asks for nothing until it is settled, and what homes paid is no overpayment. */
+const beside = computed((): string =>
+  describeBeside(money.value.asked_fen ? money.value : { ...money.value, overpaid_fen: 0 }),
+)
 const lines = computed(() => {
   const { plan, money } = props.page
   const subsidy = plan.subsidy_fen ? `含补贴 ${shortYuan(plan.subsidy_fen)} 元` : '未计补贴'
@@ -30,7 +31,6 @@ const lines = computed(() => {
     [`总价（${subsidy}）`]: plan.cost_fen,
     ...(!money.booked && !!plan.compensation_fen && { 另加补偿: plan.compensation_fen }),
     ...(!money.booked && !!plan.other_fen && { 其他资金: plan.other_fen }),
-    ...(excess.value > 0 && { 另有多交: excess.value }),
     ...(money.booked && { 已支出: money.spent_fen, 账上结余: money.held_fen }),
   }
 })
@@ -55,9 +55,19 @@ const { data: advances, failed } = useQuery(async () => {
     </h2>
     <template v-if="isAboutPayments(page)">
       <p class="figure">
-        <BigFigure label="已交" :value="shortYuan(paid)" :unit="`/${shortYuan(due)} 元`" />
+        <BigFigure
+          label="已收"
+          :value="shortYuan(money.received_fen)"
+          :unit="money.asked_fen ? `/${shortYuan(money.asked_fen)} 元` : '元'"
+        />
       </p>
-      <BarLine :whole="due" :parts="[{ value: paid }]" size="thick" />
+      <BarLine
+        v-if="money.asked_fen"
+        :whole="money.asked_fen"
+        :parts="[{ value: money.asked_fen - money.open_fen }]"
+        size="thick"
+      />
+      <p v-if="beside" class="soft">{{ beside }}</p>
     </template>
     <p v-else class="figure"><BigFigure :label="`${payers.length} 户共出`" :value="shortYuan(due)" unit="元" /></p>
     <ul class="lines">

@@ -19,7 +19,7 @@ const decide = useAction(async (accept: boolean) => {
   emit('decided')
 })
 const touched = (r: Schema['LiftRevisionBody']) =>
-  [r.touches_signatures && `${r.touches_signatures} 户要重新签字`, r.touches_received_fen && `已经收到 ${yuan(r.touches_received_fen)} 元`, r.touches_motion_id && '表决不再适用于新的一版'].filter(Boolean).join('，')
+  [r.touches_signatures && `${r.touches_signatures} 户要重新签字`, r.touches_received_fen && `已有出资 ${yuan(r.touches_received_fen)} 元`, r.touches_motion_id && '表决不再适用于新的一版'].filter(Boolean).join('，')
 function effect(r: Schema['LiftRevisionBody']) {
   if (r.outdated) return '提出以后情况有变化，已不能按后加入办理，请放弃这项修改'
   if (!r.joining) return touched(r)

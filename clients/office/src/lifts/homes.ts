@@ -15,14 +15,26 @@ export const hasReached = (page: Page, stage: string): boolean =>
 export const isAboutPayments = (page: Page): boolean =>
   hasReached(page, 'payment') || page.homes.some((home) => home.paid_fen)
 
+const NO_MONEY = {
+  asked_fen: 0,
+  received_fen: 0,
+  refunded_fen: 0,
+  surplus_refunded_fen: 0,
+  overpaid_fen: 0,
+  in_kind_fen: 0,
+  open_fen: 0,
+  paid_fen: 0,
+  owed_fen: 0,
+  refund_claim_fen: 0,
+}
+
 /** Lists the stairwell's homes, and those of the plan that have left the registry since. */
 export function listRows(homes: Home[], page?: Page): Row[] {
   const states = page?.agreement.homes ?? []
   const gone = states
     .filter((state) => !homes.some((home) => home.property_id === state.property_id))
     .map(({ property_id, label, floor }): Home => {
-      const money = { paid_fen: 0, owed_fen: 0, refund_claim_fen: 0 }
-      return { property_id, label, room: label, floor: floor || null, answer: 'none', ...money }
+      return { property_id, label, room: label, floor: floor || null, answer: 'none', ...NO_MONEY }
     })
   return [...homes, ...gone]
     .map((home) => {

@@ -6,14 +6,17 @@ import { count, yuan } from '../words'
 
 const props = defineProps<{ overview: Schema['StaffOverviewBody'] }>()
 const renovation = computed(() => props.overview.renovation)
+const RESIDENTS = '居民出资'
 const OTHERS: Record<string, string> = { original_unit: '单位和社会认缴', social_capital: '单位和社会认缴', pipeline_company: '单位和社会认缴', fiscal: '财政资金' }
+// The residents' row has no bar: a payment to a collection makes its own pledge, so the bar would always be full.
 const funding = computed(() =>
-  ['居民认缴', '单位和社会认缴', '财政资金']
+  [RESIDENTS, '单位和社会认缴', '财政资金']
     .map((words) => {
-      const sources = props.overview.money.sources.filter((s) => (OTHERS[s.source] ?? '居民认缴') === words)
-      return { words, pledged: sources.reduce((sum, s) => sum + s.pledged_fen, 0), received: sources.reduce((sum, s) => sum + s.received_fen - s.refunded_fen, 0) }
+      const sources = props.overview.money.sources.filter((s) => (OTHERS[s.source] ?? RESIDENTS) === words)
+      const sum = (field: 'pledged_fen' | 'paid_fen' | 'received_fen' | 'refunded_fen'): number => sources.reduce((fen, s) => fen + s[field], 0)
+      return { words, pledged: sum('pledged_fen'), paid: sum('paid_fen'), received: sum('received_fen'), refunded: sum('refunded_fen') }
     })
-    .filter((row, i) => i === 0 || row.pledged || row.received),
+    .filter((row) => row.words === RESIDENTS || row.pledged || row.received),
 )
 const survey = computed(() => props.overview.satisfaction?.find((s) => s.rated_question))
 const overall = computed(() => survey.value?.questions?.find((q) => q.code === survey.value?.rated_question && q.valid))
@@ -29,8 +32,8 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
           <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 户</td>
         </tr>
         <tr v-for="row in funding" :key="row.words">
-          <td>{{ row.words }}</td><td class="gb"><BarLine :whole="row.pledged" :parts="[{ value: row.received }]" /></td>
-          <td class="n">到账 {{ yuan(row.received) }} / {{ yuan(row.pledged) }} 元</td>
+          <td>{{ row.words }}</td><td class="gb"><BarLine v-if="row.words !== RESIDENTS" :whole="row.pledged" :parts="[{ value: row.paid }]" /></td>
+          <td class="n">到账 {{ yuan(row.received) }}{{ row.words === RESIDENTS ? '' : ` / ${yuan(row.pledged)}` }} 元{{ row.refunded ? `，已退 ${yuan(row.refunded)} 元` : '' }}</td>
         </tr>
         <tr v-if="overall">
           <td>居民满意</td><td class="gb"><BarLine v-if="!overall.grade_conflict" :whole="100" :parts="[{ value: overall.satisfaction_rate ?? 0 }]" /></td>
@@ -40,7 +43,7 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
         </tr>
       </tbody>
     </table>
-    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已验收移交。到账已扣除退还。</p>
+    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已验收移交。到账含加装电梯，不含折价。</p>
     <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》的“{{ overall.label }}”，调查范围：{{ survey.audience }}{{ survey.papers_only ? '，仅按纸质问卷统计' : '' }}。</p>
   </section>
 </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
 import type { Schema } from '../api/client'
+import { describeReceived } from '../funds/takings'
 import BarLine from '../parts/BarLine.vue'
 import { CODES, yuan } from '../words'
 import { lacksProgress } from './finished'
@@ -11,7 +12,7 @@ import ZonePayment from './ZonePayment.vue'
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
 defineEmits<{ changed: [] }>()
 const showsHistory = ref(false)
-const money = computed(() => props.project.money_groups.filter((g) => g.planned_fen || g.received_fen))
+const money = computed(() => props.project.money_groups.filter((g) => g.planned_fen || g.received_fen || g.in_kind_fen))
 </script>
 
 <template>
@@ -39,8 +40,8 @@ const money = computed(() => props.project.money_groups.filter((g) => g.planned_
   <section v-if="project.total_fen || money.length" class="card">
     <h2>资金 <small>{{ project.total_fen ? `${yuan(project.total_fen)} 元` : '总投资未填' }}</small></h2>
     <table class="t tight">
-      <thead><tr><th>来源</th><th class="n">计划（元）</th><th class="n">到账（元）</th></tr></thead>
-      <tbody><tr v-for="g in money" :key="g.group"><td>{{ g.name }}</td><td class="n">{{ g.planned_fen ? yuan(g.planned_fen) : '未填' }}</td><td class="n">{{ g.booked ? yuan(g.received_fen) : '未填' }}</td></tr></tbody>
+      <thead><tr><th>来源</th><th class="n">计划（元）</th><th class="n">到位（元）</th></tr></thead>
+      <tbody><tr v-for="g in money" :key="g.group"><td>{{ g.name }}</td><td class="n">{{ g.planned_fen ? yuan(g.planned_fen) : '未填' }}</td><td class="n">{{ g.booked ? yuan(g.received_fen - g.refunded_fen) : '未填' }}<div v-if="g.refunded_fen || g.in_kind_fen" class="soft">{{ describeReceived(g) }}</div></td></tr></tbody>
     </table>
   </section>
 </template>

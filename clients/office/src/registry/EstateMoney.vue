@@ -1,10 +1,11 @@
 <script setup lang="ts">
 import { computed } from 'vue'
+import { describeBeside } from '../funds/takings'
 import BarLine, { type Look } from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES, yuan } from '../words'
-import type { Page } from './affairs'
+import { describeLedger, type Page } from './affairs'
 import { chooseUnit } from './sums'
 
 // What the published schemes plan, what the residents have paid, and what is booked. Without any, it draws nothing.
@@ -45,17 +46,23 @@ const scheme = computed(() => props.page.schemes.find((s) => s.scope_type === 'e
       </li>
       <li v-if="page.collected">
         <span>
-          筹资已交
-          <small>{{ yuan(page.collected.counted_fen) }} / {{ yuan(page.collected.asked_fen) }} 元</small>
+          筹资已收
+          <small>{{ yuan(page.collected.received_fen) }} / {{ yuan(page.collected.asked_fen) }} 元</small>
         </span>
         <BigFigure :value="page.collected.paid_bp / 100 + '%'" size="small" />
       </li>
+      <li v-if="page.collected && describeBeside(page.collected)">
+        <small>{{ describeBeside(page.collected) }}</small>
+      </li>
       <li v-if="page.gifts_fen">
-        <span>居民自愿出资</span>
+        <span>
+          居民自愿出资
+          <small v-if="page.gifts_refunded_fen">已退 {{ yuan(page.gifts_refunded_fen) }} 元</small>
+        </span>
         <b>{{ yuan(page.gifts_fen) }} 元</b>
       </li>
       <li v-if="ledger">
-        <small>各方共到账 {{ yuan(ledger.received_fen) }} 元，结余 {{ yuan(ledger.balance_fen) }} 元</small>
+        <small>各方共{{ describeLedger(ledger) }}</small>
       </li>
     </ul>
   </section>

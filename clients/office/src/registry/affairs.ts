@@ -86,7 +86,7 @@ export function listRunning(page: Page): Affair[] {
     rows.push({ link: '/notices/' + n.id, tag: '公示', name: n.title, state: '公示到' + fullDay(n.ends_on!) })
   }
   for (const l of page.money.filter(({ type }) => type === 'lift')) {
-    const state = `到账 ${yuan(l.received_fen)} 元，结余 ${yuan(l.balance_fen)} 元`
+    const state = describeLedger(l)
     rows.push({ link: `/funds/${l.type}/${l.id}`, tag: '资金', name: l.label, state })
   }
   return [...rows, ...page.cases.map(caseRow)].sort((a, b) => Number(!!b.late) - Number(!!a.late))
@@ -134,4 +134,10 @@ export function listDone(page: Page): Done[] {
     rows.push({ link: '/projects/' + s.project_id, at: s.done_at, name: s.words, state })
   }
   return rows.reverse().sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
+}
+
+/** What came to a ledger, what went back and what is left. */
+export function describeLedger(ledger: Page['money'][number]): string {
+  const refunded = ledger.refunded_fen ? `已退 ${yuan(ledger.refunded_fen)} 元，` : ''
+  return `到账 ${yuan(ledger.received_fen)} 元，${refunded}结余 ${yuan(ledger.balance_fen)} 元`
 }

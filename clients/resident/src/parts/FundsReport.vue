@@ -36,7 +36,7 @@ const parts = computed(() => {
   const isAllCash = funds.sources.every((s) => s.source === 'cash') // Its one line would repeat the sum above.
   const lists = [
     { name: '从哪里来', note: '已经到账的数', sums: isAllCash ? [] : listReceipts(funds) },
-    { name: '其中居民出的', note: '退回的已经减掉', sums: funds.gifts_fen ? listHouseholdSums(funds) : [] },
+    { name: '其中居民出的', note: '已经到账的数', sums: funds.gifts_fen ? listHouseholdSums(funds) : [] },
   ].filter((part) => part.sums.length)
   const expenses = { name: '花到哪里去', note: explainExpenses(funds), sums: listExpenses(funds) }
   const planned = { name: '整个改造的钱', note: '方案里定的数，不是实际花的数', sums: listPlanned(funds) }

@@ -6,7 +6,7 @@ import { showDialog } from '../platform/dialog'
 import { go, replaceBy } from '../platform/navigate'
 import { yuan } from '../words/amounts'
 import { maySign, sayOwnPaper, type Share } from '../words/liftsteps'
-import { hasCertificate, isEnded, isPassedOn, paid, settlementOf, type Pledge } from '../words/pledge'
+import { given, hasCertificate, isEnded, isPassedOn, paid, settlementOf, type Pledge } from '../words/pledge'
 
 const props = defineProps<{ pledge?: Pledge; share?: Share }>()
 const emit = defineEmits<{ withdraw: []; settlement: [] }>()
@@ -52,7 +52,7 @@ const openCollection = ({ collection_id: id, contributor }: Pledge): void =>
     <ListRow
       v-if="pledge && isCollected"
       head="这笔钱怎么算的"
-      :line="pledge.received_fen || pledge.arriving_fen || pledge.said_paid_on ? '' : '不想出了，也在这里改'"
+      :line="given(pledge) || pledge.arriving_fen || pledge.said_paid_on ? '' : '不想出了，也在这里改'"
       @open="openCollection(pledge)"
     />
     <ListRow

@@ -62,6 +62,7 @@ function explainAmount(c: Collection, home: Home): string {
 export function factsOfAmount(c: Collection, home: Home): { name: string; value: string }[] {
   const sums = Object.entries({
     已经收到: home.received_fen,
+    工物折价: home.in_kind_fen,
     正在核对: home.arriving_fen,
     还差: isPayable(c, home) && home.unpaid_fen < home.asked_fen ? home.unpaid_fen : 0,
     可以退回: home.refund_due_fen,

@@ -63,7 +63,7 @@ export const listPlanned = ({ planned = [] }: Funds): Sum[] =>
 export const listReceipts = (funds: Funds): Sum[] =>
   withTotal(funds.sources.filter((s) => s.in_fen).map((s) => ({ name: sourceWords[s.source], fen: s.in_fen })))
 
-/** listHouseholdSums names what homes paid to collections and what they gave besides, less refunds. */
+/** listHouseholdSums names what homes paid to collections and what they gave besides. */
 export const listHouseholdSums = (funds: Funds): Sum[] => [
   { name: '筹资交的', fen: funds.collected_fen ?? 0 },
   { name: '另外自愿出的', fen: funds.gifts_fen ?? 0 },

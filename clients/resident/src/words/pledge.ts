@@ -12,11 +12,18 @@ export const isEnded = (p: Pledge): boolean => ['withdrawn', 'lapsed', 'refunded
 export function pledgeFor(pledges: Pledge[], plan: string, home?: string): Pledge | undefined {
   const ofHome = pledges.filter((p) => p.purpose.id === plan && p.contributor.property_id === home)
   const found = ofHome.some((p) => !p.gift) ? ofHome.filter((p) => !p.gift) : ofHome
-  return found.find((p) => p.settlement) ?? found.find((p) => !isEnded(p)) ?? found.filter((p) => p.received_fen).slice(-1)[0]
+  return found.find((p) => p.settlement) ?? found.find((p) => !isEnded(p)) ?? found.filter(given).slice(-1)[0]
 }
 
-/** paid is what came in and did not go back. */
-export const paid = (p: Pledge): number => p.received_fen - p.refunded_fen
+/** given is all that ever came: money, labour and goods. */
+export const given = (p: Pledge): number => p.received_fen + p.in_kind_fen
+
+/** paid is what counts towards a pledge: all that came and did not go back. */
+export const paid = (p: Pledge): number => given(p) - p.refunded_fen
+
+/** sayBeside names the refunds, labour and goods that stand beside the money received, each after a comma. */
+export const sayBeside = (p: Pledge): string =>
+  (p.refunded_fen ? `，退回了${yuan(p.refunded_fen)}` : '') + (p.in_kind_fen ? `，出工、出物折价${yuan(p.in_kind_fen)}` : '')
 
 export const stillToPay = (p: Pledge): number => p.owed_fen
 
@@ -68,8 +75,10 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (claim ? `，${yuan(claim)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
   if (p.refund_claim_fen && p.collection_id) return `该退给您家${yuan(p.refund_claim_fen)}` // also when it has ended
   if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
-  if (paid(p) >= p.amount_fen) return `${yuan(paid(p))}收到了`
-  if (paid(p)) return `收到了${yuan(paid(p))}，还差${yuan(p.amount_fen - paid(p))}`
+  const rest = paid(p) < p.amount_fen ? `，还差${yuan(p.amount_fen - paid(p))}` : ''
+  if (p.in_kind_fen && !p.received_fen) return `记下了${sayBeside(p)}${rest}`
+  if (!rest) return `${yuan(p.received_fen)}收到了${sayBeside(p)}`
+  if (paid(p)) return `收到了${yuan(p.received_fen)}${sayBeside(p)}${rest}`
   if (signed && !p.gift) return `签好了，您家出${yuan(p.amount_fen)}`
   return p.own?.pledged_by ? `${p.own.pledged_by}替您家答应出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
 }
@@ -78,15 +87,15 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
 export const isPassedOn = (p: Pledge): boolean => !!(p.own?.payments_only || p.own?.seller_pays)
 
 /** sayWhosePledge explains a pledge that has changed hands, or that somebody else made; empty for any other. */
-export function sayWhosePledge({ own }: Pledge): string {
+export function sayWhosePledge({ own, in_kind_fen: inKind }: Pledge): string {
   if (own?.payments_only) return '这里只有您自己交的钱。以后补钱、退钱都归现在的房主；另有约定的，请告诉社区。'
   if (own?.seller_pays) return '社区登记了你们的约定：补钱、退钱都归原房主。'
   const author = own?.pledged_by ? `这是${own.pledged_by}在手机上答应的。` : ''
-  return author + (own?.paid_by_others_fen ? `收到的钱里，有${yuan(own.paid_by_others_fen)}是别人为这一户交的。` : '')
+  return author + (own?.paid_by_others_fen ? `收到的钱${inKind ? '和折价' : ''}里，有${yuan(own.paid_by_others_fen)}是别人为这一户交的。` : '')
 }
 
 /** hasCertificate is false where one has nothing to pay and has paid nothing oneself. */
-export const hasCertificate = (p: Pledge): boolean => p.received_fen > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
+export const hasCertificate = (p: Pledge): boolean => given(p) > (p.own?.paid_by_others_fen ?? 0) || !!stillToPay(p)
 
 /** adviseOnPledge says what follows for a pledge that has no bill. */
 export function adviseOnPledge(p: Pledge, signed: boolean): string {

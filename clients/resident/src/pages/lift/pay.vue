@@ -22,7 +22,7 @@ import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
 import { yuan } from '../../words/amounts'
 import { restsOn, sayPledgeInDoubt } from '../../words/entries'
-import { hasCertificate, isPassedOn, paid, pledgeFor, sayWhosePledge, settlementOf, type Pledge } from '../../words/pledge'
+import { hasCertificate, isPassedOn, paid, pledgeFor, sayBeside, sayWhosePledge, settlementOf, type Pledge } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const id = ref('') // of the lift's variant, or of the pledge
@@ -121,7 +121,7 @@ async function open() {
     @paid="sayPaid(true)"
     @housing-fund="asked = 'housing_fund'"
   >
-    <view v-if="pledge && paid(pledge) && !settlement" class="lead">已经收到{{ yuan(paid(pledge)) }}，还差{{ yuan(bill.to_come_fen) }}。</view>
+    <view v-if="pledge && paid(pledge) && !settlement" class="lead">已经收到{{ yuan(pledge.received_fen) }}{{ sayBeside(pledge) }}，还差{{ yuan(bill.to_come_fen) }}。</view>
     <view v-if="whose" class="lead">{{ whose }}</view>
     <DeniedList :denied="denied" />
     <PledgeRows :pledge="pledge" :share="mine" @withdraw="withdraw" @settlement="asked = 'settlement'" />

@@ -14,11 +14,11 @@ import { usePledges } from '../../use/lift'
 import { listOpenRequests, useRequests } from '../../use/request'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { sayHomes } from '../../words/homes'
-import { headOfPledge, isEnded } from '../../words/pledge'
+import { given, headOfPledge, isEnded } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
 
 const { all, data, at, failed, show } = usePledges()
-const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.settlement || p.received_fen || p.refunded_fen))
+const shown = computed(() => all.value.filter((p) => !isEnded(p) || p.settlement || given(p) || p.refunded_fen))
 const { denied, showDenied } = useDenied((entry) => !!entry.amount_fen)
 const requests = useRequests()
 const unverified = computed(() => listOpenRequests(requests.data.value ?? []))

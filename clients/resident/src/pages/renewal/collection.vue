@@ -49,7 +49,7 @@ const view = computed(() => {
   const isOwner = !isReadOnly(c, h)
   const isPromised = isPayable(c, h) && h.promised_fen >= h.asked_fen
   const showsAccount = !isOwner && isUnanswered(c, h)
-  const isUnpaid = !h.received_fen && !h.arriving_fen
+  const isUnpaid = h.open_fen === h.asked_fen && !h.overpaid_fen && !h.arriving_fen
   return {
     isOwner,
     isPromised,
@@ -147,7 +147,7 @@ onPageLoad((params) => {
       <ListRow v-if="hasWordOnly(home)" head="按错了，我还没交" @open="sayUnpaid" />
       <ListRow head="大家出了多少" :line="data.progress_words" @open="go('renewal/funds', { id: data.estate_id })" />
       <ListRow
-        v-if="view.isOwner && home.received_fen"
+        v-if="view.isOwner && (home.received_fen || home.in_kind_fen)"
         head="看出资证明"
         @open="go('text/paper', { pledge: home.pledge_id })"
       />
