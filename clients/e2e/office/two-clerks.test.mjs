@@ -10,7 +10,8 @@ import { fill, inspect, makeEstate, today } from './tasks.mjs'
 const at = deskOf('street', 'community', 'admin')
 const atOtherDesk = deskOf('admin')
 const token = await logIn('street')
-const colleagueName = (await call(await logIn('community'), 'GET', '/session')).name
+const colleagueAccount = await call(await logIn('community'), 'GET', '/session')
+const colleagueName = colleagueAccount.name || colleagueAccount.username
 
 async function makeProject() {
   const estate = await makeEstate(token, '同改')

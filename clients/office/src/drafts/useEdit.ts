@@ -60,7 +60,7 @@ async function sendGuarded(request: Request, held: Origin): Promise<Response> {
 
 async function nameColleague(refused: Response): Promise<string> {
   const { changed_by: name } = (await refused.json()) as { changed_by?: string }
-  return name && name === session.member?.name ? '另一个窗口' : name || '同事'
+  return name && name === (session.member?.name || session.member?.username) ? '另一个窗口' : name || '同事'
 }
 
 const refuseStale = (by: string): Refusal =>
