@@ -175,6 +175,7 @@ func (e *editing) editProject() {
 	e.edit(e.clerk, "PUT "+path+"/zone-payment", project, object{"paid_bp": 6000})
 	e.edit(e.clerk, "PUT "+path+"/dates", project, object{"dates": object{"finished": object{"actual": e.day(-9)}}})
 	e.edit(e.clerk, "PUT "+path+"/departments", project, object{"departments": []string{"power_supply"}})
+	e.edit(e.clerk, "POST "+path+"/reports", project, object{"on": e.day(0), "works_done_bp": 10000, "paid_bp": 7000})
 	e.edit(e.clerk, "PUT "+path+"/acceptance", project, object{"on": e.day(0), "result": "qualified"})
 }
 

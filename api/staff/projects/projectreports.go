@@ -10,11 +10,13 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/projects"
+	"gongdi/service/support/versions"
 )
 
 func (h *handlers) projectReports(a *api.API) {
 	api.HandleOn(a, h.onProject(staff.CreateRoute("/projects/{id}/reports", projectTag,
-		"report the progress of the works on a day, with pictures", model.ReportProjects)), h.reportProject)
+		"report the progress of the works on a day, with pictures", model.ReportProjects)).
+		Versioned(versions.Project), h.reportProject)
 	api.Handle(a, h.onProject(staff.GetRoute("/projects/{id}/reports", projectTag,
 		"list the progress reports, the latest day first", model.ReadProjects)), h.listWorksReports)
 	api.Handle(a, h.onProjectPart(staff.GetRoute("/projects/{id}/reports/{report_id}/files/{file_id}", projectTag,

@@ -50,7 +50,7 @@ test('changes of different fields both stand after one more press', async () => 
 
   assert.equal(
     await meetConflict(clerk),
-    `${colleagueName}刚才改了：施工单位 一建 → 二建；工程进度 20% → 60%。 您改的「监理单位」还在，可以直接保存`,
+    `${colleagueName}刚才改了：施工单位 一建 → 二建；工程进度 20% → 60%。您改的「监理单位」还在，可以直接保存`,
   )
   assert.equal(await valueOf(clerk, '施工单位'), '二建')
   await clerk.page.getByText('二建施工').waitFor() // the page behind the form
@@ -83,6 +83,20 @@ test('of the same field she sees both values, and must choose', async () => {
   await clerk.send('保存')
   const { supervisor, contractor } = await call(token, 'GET', path)
   assert.deepEqual([supervisor, contractor], ['正平监理公司', '二建'])
+})
+
+test('a report with an old figure does not take the progress back', async () => {
+  const path = await makeProject()
+  const clerk = await at('street', path)
+  await clerk.click('上传进度')
+  await fill(clerk.dialog, { 进展说明: '围挡已补齐' })
+  await call(token, 'POST', path + '/reports', { on: today, works_done_bp: 6000 })
+  assert.equal(
+    await meetConflict(clerk, '上传'),
+    '同事刚才改了：工程进度 20% → 60%。您改的「进展说明」还在，可以直接保存',
+  )
+  await clerk.send('上传')
+  assert.equal((await call(token, 'GET', path)).works_done_bp, 6000)
 })
 
 test('typing that outlasts a reload undoes nothing either', async () => {
@@ -122,7 +136,7 @@ test('a corrected name does not give a demoted clerk her rights again', async ()
   await colleague.click('查看影响')
   await colleague.send('确认')
 
-  assert.match(await meetConflict(clerk, '确认'), /岗位 街道\S* → 网格员；辖区 \S+街道 → 临江社区。 您改的「姓名」还在/)
+  assert.match(await meetConflict(clerk, '确认'), /岗位 街道\S* → 网格员；辖区 \S+街道 → 临江社区。您改的「姓名」还在/)
   await inspect(clerk.page, 'two-clerks-account')
   await clerk.click('查看影响')
   await clerk.send('确认')
@@ -144,7 +158,7 @@ test('a new due day leaves the waiting correction of the account number', async 
 
   assert.match(
     await meetConflict(clerk, '提交复核'),
-    /账号 6200000000000001 → 6200000000000002。 您改的「交款期限」还在/,
+    /账号 6200000000000001 → 6200000000000002。您改的「交款期限」还在/,
   )
   await inspect(clerk.page, 'two-clerks-pay-account')
   await clerk.send('提交复核')

@@ -15,6 +15,9 @@ function quote(edits: Edit[]): string {
   return Array.from(new Set(names)).join('')
 }
 const typed = computed((): string => quote(props.edit.listTyped()))
+const changes = computed((): string =>
+  (props.edit.overtaken?.changes ?? []).map(({ name, from, to }) => `${name} ${from} → ${to}`).join('；'),
+)
 const hasChosen = ref(false)
 
 function choose(row: number, keepsMine: boolean): void {
@@ -23,11 +26,12 @@ function choose(row: number, keepsMine: boolean): void {
 }
 
 const note = ref<HTMLElement>()
+const bringIntoView = (): void => note.value?.scrollIntoView({ block: 'center' })
 watch(
   () => props.edit.overtaken,
   () => {
     hasChosen.value = false
-    note.value?.scrollIntoView({ block: 'center' })
+    bringIntoView()
   },
   { flush: 'post' },
 )
@@ -35,11 +39,7 @@ watch(
 
 <template>
   <div v-if="edit.overtaken" ref="note" class="told conflict w" role="alert">
-    <template v-if="edit.overtaken.changes.length">
-      {{ edit.overtaken.by }}刚才改了：<b v-for="({ name, from, to }, i) in edit.overtaken.changes" :key="i"
-        >{{ i ? '；' : '' }}{{ name }} {{ from }} → {{ to }}</b
-      >。
-    </template>
+    <span v-if="changes">{{ edit.overtaken.by }}刚才改了：<strong v-text="changes" />。</span>
     <template v-else-if="hasChosen && !conflicts.length">已选好。</template>
     <template v-else-if="!conflicts.length">{{ edit.overtaken.by }}刚才改了这张表以外的内容。</template>
     <template v-if="conflicts.length">
@@ -51,6 +51,7 @@ watch(
         :wording="edit.wording"
         :from="edit.overtaken.by + '填的'"
         to="您填的"
+        @vue:mounted="bringIntoView"
       >
         <button type="button" @click="choose(row, side === 1)">用{{ side ? '我' : edit.overtaken.by }}填的</button>
       </EditTable>

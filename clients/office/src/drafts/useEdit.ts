@@ -3,7 +3,6 @@ import { reactive, shallowReactive, watch } from 'vue'
 import { send, writeCount } from '../api/client'
 import { MERGED, Refusal } from '../api/refusal'
 import type { paths } from '../api/schema'
-import { session } from '../api/session'
 import { describeChanges, type Change, type Wording } from './describe'
 import { applyEdits, compareEdits, copy, listEdits, valueAt, type Edit, type Fields } from './edits'
 import { markOutdated, originOf, readAgain, type Origin, type Send } from './origins'
@@ -60,7 +59,7 @@ async function sendGuarded(request: Request, held: Origin): Promise<Response> {
 
 async function nameColleague(refused: Response): Promise<string> {
   const { changed_by: name } = (await refused.json()) as { changed_by?: string }
-  return name && name === (session.member?.name || session.member?.username) ? '另一个窗口' : name || '同事'
+  return name || '同事'
 }
 
 const refuseStale = (by: string): Refusal =>

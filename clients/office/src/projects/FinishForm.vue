@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { api, want } from '../api/client'
+import { want } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import { dateOf, fullDay } from '../words'
 import { doneOf, nameDone, useProjectEdit, withDone } from './edit'
@@ -39,7 +39,7 @@ async function store(): Promise<void> {
   if (progress === ALL_DONE && paid_bp === undefined) return
   // The report is today's, because the progress follows the latest one.
   const body = { on: dateOf(), works_done_bp: ALL_DONE, paid_bp, text: `工程于${fullDay(day)}完工。` }
-  await want(api.POST('/api/v1/staff/projects/{id}/reports', { params: { path: { id } }, body }))
+  await want(edit.POST('/api/v1/staff/projects/{id}/reports', { params: { path: { id } }, body }))
 }
 const typed = { form, paid }
 </script>

@@ -54,6 +54,10 @@ const LABELS: Record<string, string> = {
   ...Object.fromEntries(MILESTONES.map((name) => ['actual_' + name, '实际' + CODES.milestone[name]])),
   works_done_bp: '工程进度',
   paid_bp: '付款进度',
+  progress: '工程进度',
+  paid: '工程款已付',
+  on: '日期',
+  text: '进展说明',
   total_fen: '总投资',
   money_fen: '资金来源',
   responsible_unit: '责任单位',
@@ -86,13 +90,17 @@ const LABELS: Record<string, string> = {
 const describeWorks = (works: { item: string; quantity: number; unit: string }[]): string =>
   works.map(({ item, quantity, unit }) => (quantity ? `${item} ${quantity} ${unit}` : item)).join('\n')
 
+const describePercent = (percent: number): string => percent + '%'
+
 const VALUES = {
   works: describeWorks,
   class: CODES.work_class,
   result: CODES.acceptance_result,
   verdict: CODES.review_verdict,
   attendance: { some: '有代表参加', none: '没有代表参加', unchanged: '不改动' },
-  percent: (percent: number): string => percent + '%',
+  percent: describePercent,
+  progress: describePercent,
+  paid: describePercent,
 }
 
 function listOthers(project: Project): object {
