@@ -89,6 +89,7 @@ async function save(): Promise<void> {
         <input v-model="form.remove_other_phones" type="checkbox" :value="i" />删除 {{ phone }}
       </label>
     </div>
+    <p v-if="edit.overtaken" class="hint w">两人都改了的地址，保存后用您填的；要用同事的，请清空该栏。</p>
   </FormDialog>
 </template>
 

@@ -82,6 +82,7 @@ const { preview, submit } = usePreviewed(
     <OwnerFields v-model="form.people" />
     <label class="w">更正依据<input v-model="form.reason" required maxlength="200" placeholder="例如：不动产权证" /></label>
     <p class="hint w">更正用于改正登记错误；姓名和证件号码都改了的，按产权人变更处理。房屋买卖、继承、赠与，请使用“登记过户”。</p>
+    <p v-if="edit.overtaken" class="hint w">姓名、电话和各种证号，两人都改了的，保存后用您填的；要用同事的，请清空该栏。</p>
     <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>
 </template>
