@@ -72,6 +72,49 @@ test("a home's correction merges by field and by owner", async () => {
   assert.deepEqual([area, floor, ...owners.map((owner) => owner.phone_masked)], [81, 2, '199****7202', '199****7201'])
 })
 
+test("of one owner's number she sees both, although it is only known masked", async () => {
+  const [{ id }] = (await makeEstate(token, '同改号码')).homes
+  const path = '/properties/' + id
+  const typed = { 楼层: '3', 电话: '19900007221', 更正依据: '本人来电' }
+  const clerk = await openForm('street', '/homes/' + id, '更正', typed)
+  const [first, last] = (await call(token, 'GET', path)).owners
+  const owners = [{ id: first.id }, { id: last.id, phone: '19900007222' }]
+  await call(colleagueToken, 'PATCH', path, { owners, reason: '入户核对' })
+
+  assert.match(await meetConflict(clerk), /都改了「产权人 · \S+ · 电话」/)
+  assert.match(await clerk.dialog.getByRole('row', { name: '电话' }).innerText(), /199\*+7222[^]*19900007221/)
+  await inspect(clerk.page, 'two-clerks-masked')
+  await clerk.click('用同事填的')
+  await clerk.send('保存')
+  const home = await call(token, 'GET', path)
+  assert.deepEqual([home.floor, home.owners[1].phone_masked], [3, '199****7222'])
+})
+
+test('a correction whose answer was lost is sent again, and is no conflict', async () => {
+  const [{ id }] = (await makeEstate(token, '同改断网')).homes
+  const clerk = await openForm('street', '/homes/' + id, '更正', { 楼层: '3', 更正依据: '测绘报告' })
+  const isStoring = (url) => url.searchParams.get('dry_run') === 'false'
+  await clerk.page.route(isStoring, (route) => route.fetch().then(() => route.abort()))
+  await clerk.click('保存')
+  await clerk.dialog.getByText('网络连接失败').waitFor()
+  await clerk.page.unroute(isStoring)
+  await clerk.send('保存')
+  assert.equal((await call(token, 'GET', '/properties/' + id)).floor, 3)
+})
+
+test("a reload stores none of the owners' typed names and numbers", async () => {
+  const [{ id }] = (await makeEstate(token, '同改刷新')).homes
+  const typed = { 姓名: '测试丙', 电话: '19900007231', 证件号码: 'E00007232', 更正依据: '不动产权证' }
+  const { page, click } = await openForm('community', '/homes/' + id, '更正', typed)
+  await click('增加一位产权人') // the list is then kept as one field
+  await page.addInitScript(() => (globalThis.handedOver = JSON.stringify(globalThis.sessionStorage)))
+  page.once('dialog', (question) => question.accept())
+  await page.reload()
+  const stored = await page.evaluate(() => globalThis.handedOver)
+  assert.match(stored, /不动产权证/)
+  assert.doesNotMatch(stored, /测试丙|19900007231|E00007232/)
+})
+
 test('the number that she ticked is removed, although its position has moved', async () => {
   const [{ id }] = (await makeEstate(token, '同改电话')).homes
   const path = '/properties/' + id

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { test } from 'node:test'
 import { loadTypeScript } from './load.mjs'
 
-const { applyEdits, compareEdits } = await loadTypeScript('../src/drafts/edits.ts')
+const { applyEdits, compareEdits, findMaskedConflicts, listEdits } = await loadTypeScript('../src/drafts/edits.ts')
 
 // Typing by door, a checklist's tick and the password have their own rules.
 const EXCEPTIONS = [
@@ -78,5 +78,18 @@ test('a list that one has lengthened and the other has edited is one conflict', 
   ])
   assert.deepEqual(merge(opened(), edited(), longer()).conflicts, [
     { path: ['rows'], from: longer().rows, to: edited().rows },
+  ])
+})
+
+test('a masked field is a conflict only if both have changed it', () => {
+  const rows = (a, b) => ({
+    people: [
+      { id: 'a', phone: a },
+      { id: 'b', phone: b },
+    ],
+  })
+  const masked = listEdits(rows('199****0001', '199****0002'), rows('199****0003', '199****0004'))
+  assert.deepEqual(findMaskedConflicts(rows('', ''), rows('', '19900000005'), masked), [
+    { path: ['people', 'b', 'phone'], from: '199****0004', to: '19900000005' },
   ])
 })

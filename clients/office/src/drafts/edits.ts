@@ -70,6 +70,13 @@ export function compareEdits(opened: Fields, typed: Fields, latest: Fields): { t
   return { theirs, conflicts: Array.from(conflicts.values()) }
 }
 
+/** Returns the fields that opened empty and were typed into, while a colleague changed their masked stored value. */
+export function findMaskedConflicts(opened: Fields, typed: Fields, masked: Edit[]): Edit[] {
+  return masked
+    .filter(({ path }) => valueAt(opened, path) === '' && !isEmpty(valueAt(typed, path)))
+    .map(({ path, to }) => ({ path, from: to, to: valueAt(typed, path) }))
+}
+
 export function valueAt(root: unknown, path: string[]): unknown {
   return path.reduce((value, key) => {
     if (Array.isArray(value)) return value.find((item) => idOf(item) === key)

@@ -20,7 +20,8 @@ interface Handover {
 
 const KEY = 'gongdi.office.unsaved'
 const HANDOVER_LASTS = 30 * 60_000 // milliseconds
-const PERSONAL = /phone|name|number|_person$|^(owners|principal|agent|holder|payee|payer|present|certificate|answers)$/
+const PERSONAL =
+  /phone|name|number|_person$|^(owners|people|document|principal|agent|holder|payee|payer|present|certificate|answers)$/
 
 export const unsaved = shallowReactive(new Map<string, Unsaved>())
 let owner = '' // the id of an account

@@ -4,7 +4,16 @@ import { send, writeCount } from '../api/client'
 import { MERGED, Refusal } from '../api/refusal'
 import type { paths } from '../api/schema'
 import { describeChanges, type Change, type Wording } from './describe'
-import { applyEdits, compareEdits, copy, listEdits, valueAt, type Edit, type Fields } from './edits'
+import {
+  applyEdits,
+  compareEdits,
+  copy,
+  findMaskedConflicts,
+  listEdits,
+  valueAt,
+  type Edit,
+  type Fields,
+} from './edits'
 import { markOutdated, originOf, readAgain, type Origin, type Send } from './origins'
 import type { Kept } from './useKept'
 import { advanceDraft, CONFLICT_OPEN } from './versions'
@@ -13,7 +22,10 @@ import { advanceDraft, CONFLICT_OPEN } from './versions'
 
 export type Writer = Pick<Client<paths>, 'PUT' | 'PATCH' | 'POST'>
 export interface EditOptions<R> extends Wording {
-  /** Fields that the form does not show, but whose changes the conflict's line should name. */
+  /**
+   * Fields that the form does not show, but whose changes the conflict's line should name. A field that opens empty
+   * because it is only known masked has its masked value here, under the same path.
+   */
   others?: (record: R) => object
   /** Reads the record as it is now, where the read that it came from cannot be repeated. */
   read?: (record: R) => Promise<R | undefined>
@@ -124,10 +136,12 @@ export function useEdit<R extends object, F extends object>(
 
   function merge(latest: R, by: string): void {
     const { theirs, conflicts } = compareEdits(base, copy(form), fill(latest))
+    const others = options.others?.(latest)
+    const otherEdits = listEdits(options.others?.(edit.record), others)
+    conflicts.push(...findMaskedConflicts(base, copy(form), otherEdits))
     const inForm = describeChanges(form, theirs, options)
     const named = [...inForm, ...describeChanges(form, conflicts, options)].map(({ name }) => name)
-    const others = options.others?.(latest)
-    const outside = describeChanges(others, listEdits(options.others?.(edit.record), others), options)
+    const outside = describeChanges(others, otherEdits, options)
     adopt(latest)
     takeOver(theirs)
     edit.overtaken = { by, changes: [...inForm, ...outside.filter(({ name }) => !named.includes(name))] }
@@ -136,7 +150,7 @@ export function useEdit<R extends object, F extends object>(
 
   function choose(conflict: Edit, keepsMine: boolean): void {
     const mine = { ...conflict, to: copy(valueAt(form, conflict.path)) } // she may have typed on
-    takeOver([{ ...conflict, to: conflict.from }])
+    takeOver([{ ...conflict, to: valueAt(base, conflict.path) }])
     if (keepsMine) applyEdits(form, [mine])
     edit.conflicts = edit.conflicts.filter((other) => other !== conflict)
   }

@@ -27,12 +27,19 @@ const edit = useEdit(
       people: '产权人',
       label: '姓名',
       address_masked: '通讯地址',
-      address: '新的通讯地址',
+      address: '通讯地址',
       removed: '删除地址',
       add_other_phones: '添加的电话',
       remove_other_phones: '删除的电话',
     },
-    others: ({ home }) => ({ 本户其他电话: home.other_phones_masked }),
+    others: ({ home, contacts }) => ({
+      本户其他电话: home.other_phones_masked,
+      people: contacts.map((owner) => ({
+        id: owner.owner_id,
+        label: owner.name_masked,
+        address: owner.address_masked,
+      })),
+    }),
   },
 )
 const { form } = edit
@@ -89,7 +96,9 @@ async function save(): Promise<void> {
         <input v-model="form.remove_other_phones" type="checkbox" :value="i" />删除 {{ phone }}
       </label>
     </div>
-    <p v-if="edit.overtaken" class="hint w">两人都改了的地址，保存后用您填的；要用同事的，请清空该栏。</p>
+    <p v-if="edit.overtaken && form.people.some((owner) => owner.address)" class="hint w">
+      同事若只改了地址中不显示的部分，这里看不出来，请先与同事核对。
+    </p>
   </FormDialog>
 </template>
 

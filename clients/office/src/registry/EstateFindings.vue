@@ -84,7 +84,7 @@ async function store(): Promise<void> {
   const findings: Finding[] = []
   for (const i of changed.value) {
     const { aspect, file_ids: stored } = conditions.value[i]!
-    const file_ids = [...stored, ...(await uploadFiles(files[i]!))]
+    const file_ids = [...new Set([...stored, ...(await uploadFiles(files[i]!))])]
     findings.push({ aspect: aspect as Finding['aspect'], answer: rows[i]!.answer, words: wordsOf(i), file_ids })
   }
   if (findings.length) await want(edit.PUT('/api/v1/staff/estates/{id}/findings', { params, body: { findings } }))

@@ -36,10 +36,11 @@ const edit = useEdit(
     },
     // The form leaves these empty, because they are only known masked.
     others: (home) => ({
-      certificate: home.certificate_masked,
+      facts: { certificate: home.certificate_masked },
       people: home.owners.map((owner) => ({
         id: owner.id,
         label: owner.name_masked,
+        name: owner.name_masked,
         phone: owner.phone_masked,
         document: owner.document_masked,
       })),
@@ -49,6 +50,9 @@ const edit = useEdit(
 )
 const { form } = edit
 const stored = computed(() => factsOf(edit.record))
+const replacesMasked = computed(
+  (): boolean => !!form.facts.certificate || form.people.some((row) => row.id && (row.name || row.phone || row.document)),
+)
 
 async function send(dry_run: boolean): Promise<Schema['StaffSheetBody']> {
   const { id, version } = edit.record
@@ -82,7 +86,7 @@ const { preview, submit } = usePreviewed(
     <OwnerFields v-model="form.people" />
     <label class="w">更正依据<input v-model="form.reason" required maxlength="200" placeholder="例如：不动产权证" /></label>
     <p class="hint w">更正用于改正登记错误；姓名和证件号码都改了的，按产权人变更处理。房屋买卖、继承、赠与，请使用“登记过户”。</p>
-    <p v-if="edit.overtaken" class="hint w">姓名、电话和各种证号，两人都改了的，保存后用您填的；要用同事的，请清空该栏。</p>
+    <p v-if="edit.overtaken && replacesMasked" class="hint w">同事若只改了姓名或号码中带 * 的部分，这里看不出来，请先与同事核对。</p>
     <ConsequenceList v-if="preview" :preview="preview" />
   </FormDialog>
 </template>

@@ -83,6 +83,9 @@ const keep = { form }
       录入告知只能用 {小区} 和 {事项}，不填模板 ID 则不发送。
       <strong v-if="setup.enabled">除每日条数外，修改任何一项都会停用短信，须重新测试。</strong>
     </p>
+    <p v-if="edit.overtaken && (form.secret_id || form.secret_key)" class="w told">
+      同事若也改了密钥，这里看不出来，保存后改用您填的。请先与同事核对。
+    </p>
   </FormDialog>
 </template>
 

@@ -68,6 +68,9 @@ async function save() {
       <p v-if="status.appid && isMoved" class="w told">
         已上传的小程序仍访问原地址。请重新下载代码包并发布，此前不要停用原地址。
       </p>
+      <p v-if="edit.overtaken" class="w told">
+        同事若改了密钥或令牌，这里看不出来，保存后会被您填的（包括留空的）取代。请先与同事核对。
+      </p>
     </template>
   </FormDialog>
 </template>
