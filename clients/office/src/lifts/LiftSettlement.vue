@@ -96,7 +96,7 @@ const withdraw = () =>
       结算 <small>账上结余 {{ yuan(account.held_fen) }} 元</small>
     </h2>
     <p v-if="account.waiting" class="told">
-      另有 {{ account.waiting }} 张凭证待复核，复核或退回以后才能确认结算。<template
+      另有 {{ account.waiting }} 张凭证待复核，未计入；复核或退回以后才能确认结算。<template
         v-if="account.payable_fen < account.held_fen"
         >扣除待复核的支出、退还和冲销，可用 {{ yuan(account.payable_fen) }} 元。</template
       >

@@ -22,7 +22,7 @@ const preview = useQuery(() => {
 })
 const hint = computed(() => {
   if (props.account.ended)
-    return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，勾选“账单都已付清”。'
+    return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，填 0。'
   if (props.account.current?.outdated_because === 'lift_resumed')
     return '方案已恢复办理，请把尚未支付的工程款都计入待付金额。'
   const basis = props.account.current ? '上次结算的待付金额' : '协议造价和补偿'
