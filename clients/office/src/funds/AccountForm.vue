@@ -34,6 +34,6 @@ async function store() {
     <label>账号<input v-model="form.number" required inputmode="numeric" maxlength="40" /></label>
     <DateField v-if="purpose.type === 'lift'" v-model="form.due_on" label="交款期限" required />
     <DateField v-else-if="!isForCollection" v-model="form.due_on" label="自愿出资的交款期限（选填）" />
-    <p class="hint w">请对照银行的开户证明填写。另一位同事核对以后才算数，认缴了的住户那时收到通知，在手机上看到户名、开户行和账号。</p>
+    <p class="hint w">请对照银行的开户证明填写。另一位同事核对以后才算数，有交款期限的住户那时收到通知，在手机上看到户名、开户行和账号。</p>
   </FormDialog>
 </template>
