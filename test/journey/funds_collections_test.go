@@ -46,7 +46,7 @@ func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
 			c.Get(c.clerk, path).Has(figures)
 		}
 		for _, paper := range []string{"ledger.pdf", "pledges.pdf"} {
-			if text := fmt.Sprint(papertest.Pages(t, c.Get(c.clerk, c.inLedger(paper)).Raw)); !strings.Contains(text, "4,571.00") {
+			if text := fmt.Sprint(papertest.Pages(t, c.Get(c.clerk, c.inLedger(paper)).Raw)); !strings.Contains(text, "应收4,571元") {
 				t.Errorf("%s lacks the sum asked: %s", paper, text)
 			}
 		}
@@ -58,7 +58,8 @@ func TestACollectionCountsEachHomeUpToItsAmount(t *testing.T) {
 
 		c.Get(c.owners[0], "/api/v1/pledges").Has(`"refund_due_fen":30000`)
 		c.check(c.payBack(0, 30000, "")).Want(200)
-		c.wantHomes("received_fen", 120000, 0, 180000, 0)
+		c.wantHomes("received_fen", 150000, 0, 180000, 0)
+		c.wantHomes("refunded_fen", 30000, 0, 0, 0)
 	})
 }
 
@@ -170,7 +171,8 @@ func TestACollectionReturnsItsRemainderInAnyOrder(t *testing.T) {
 				due[i] = 0
 			}
 			c.Get(c.clerk, c.inLedger("ledger")).Has(`"cash":0`)
-			c.wantHomes("received_fen", 120000, 157100, 180000, 0)
+			c.wantHomes("received_fen", 120000, 0, 180000, 0)
+			c.wantHomes("in_kind_fen", 0, 157100, 0, 0)
 			c.wantReminded(0)
 			c.change("reopen").Code(409, "collection_not_reopened")
 			if todo := c.Get(c.clerk, "/api/v1/staff/todo").Want(200); strings.Contains(string(todo.Raw), c.id) {

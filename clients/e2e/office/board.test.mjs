@@ -71,7 +71,7 @@ test('the board shows each estate’s yuan and their sums, and the print has the
   for (const [field, name] of Object.entries({ money: '小区改造', lift_money: `加装电梯${lifts}部` })) {
     const sum = (part) => yuan(rows.reduce((fen, row) => fen + (row[field]?.[part] ?? 0), 0))
     assert.ok(tile.includes(name + sum('asked_fen') + sum('received_fen') + sum('open_fen')), tile)
-    assert.ok(printed.includes(sum('asked_fen') + sum('received_fen')), printed)
+    assert.ok(printed.includes(sum('asked_fen')) && printed.includes(sum('received_fen')), printed)
   }
   const paying = rows.find((row) => row.money?.open_fen)
   const { asked_fen: asked, received_fen: received, open_fen: open } = paying.money

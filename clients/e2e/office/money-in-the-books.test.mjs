@@ -95,7 +95,7 @@ test('too much and a second payment are booked, and their refunds are offered on
   await inspect(page, 'refund-twice')
   await click('返回')
   await page.getByRole('button', { name: '退还 149.18 元' }).waitFor({ state: 'detached' })
-  await page.getByText('，退还 149.18 元').scrollIntoViewIfNeeded()
+  await page.getByText('，退还 90,149.18 元').scrollIntoViewIfNeeded()
   await inspect(page, 'refunded')
 })
 

@@ -139,7 +139,7 @@ const stageAge = computed((): string => {
           还差 {{ shortYuan(money.open_fen) }}
         </small>
         <small v-else>已收齐</small>
-        <small v-for="words in listBeside(money)" :key="words">{{ words }}</small>
+        <small v-for="words in listBeside(money)" :key="words" class="beside">{{ words }}</small>
       </template>
       <small v-else>—</small>
     </td>
@@ -242,6 +242,9 @@ td:not(.stage) > small {
 .paid b {
   color: var(--ink);
 }
+.beside {
+  white-space: normal;
+}
 .owed {
   color: var(--wait);
 }
@@ -313,6 +316,9 @@ td:not(.stage) > small {
   .t .rate > small,
   .t .next > small {
     display: inline;
+  }
+  .t .paid > .beside {
+    display: block;
   }
   td:not(.name, .stage) > span {
     margin-right: 10px;

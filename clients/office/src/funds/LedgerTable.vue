@@ -3,6 +3,7 @@ import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, day, yuan } from '../words'
+import { nameVoucher } from './offers'
 
 type Item = Schema['StaffLedgerItem']
 defineProps<{ items: Item[]; total: number }>()
@@ -30,7 +31,7 @@ async function reverse(reason: string) {
       <thead><tr><th>日期</th><th>内容</th><th>交款人或收款方</th><th>凭证号</th><th class="n">收入（元）</th><th class="n">支出（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="i in items" :key="i.id">
-          <td>{{ day(i.on) }}</td><td>{{ CODES.voucher[i.kind] }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
+          <td>{{ day(i.on) }}</td><td>{{ nameVoucher(i) }} <span class="soft">{{ CODES.source[i.source] }}</span></td><td>{{ i.label || i.name || i.payee }} <span class="soft">{{ i.note }}</span></td><td>{{ i.reference }}</td>
           <td v-if="i.source === 'in_kind'" colspan="2" class="n soft">折价 {{ yuan(i.in_fen || i.out_fen) }} 元，不是钱</td>
           <template v-else><td v-for="(fen, column) in listSums(i)" :key="column" class="n" :class="{ late: fen < 0 }">{{ showSum(fen) }}</td></template>
           <td class="n"><span v-if="i.reversed" class="soft">已冲销</span><span v-else-if="i.reversing" class="tag wait">冲销待复核</span><button v-else-if="i.kind !== 'reversal' && i.kind !== 'transfer'" class="link" :aria-label="'冲销 ' + i.reference" @click="wrong = i">冲销</button></td>

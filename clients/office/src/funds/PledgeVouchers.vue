@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { CODES, day, yuan } from '../words'
+import { nameVoucher } from './offers'
 import PayerButton from './PayerButton.vue'
 import { describePayer, listPeople } from './payers'
 import { whoPledged, type Pledge } from './purpose'
@@ -54,7 +55,7 @@ async function answer(twins: Twin[], same: boolean): Promise<void> {
       <table v-else class="t tight">
         <tbody>
           <tr v-for="v in vouchers.data.value!.items" :key="v.id">
-            <td>{{ day(v.received_on) }}{{ CODES.voucher[v.kind] }}</td>
+            <td>{{ day(v.received_on) }}{{ nameVoucher(v) }}</td>
             <td>{{ v.reference }}</td>
             <td v-if="home">
               {{ v.payer && describePayer(v.payer) }}

@@ -1,5 +1,6 @@
 import type { Schema } from '../api/client'
 import { CODES, dateOf } from '../words'
+import { nameVoucher } from './offers'
 import { filesOf, nameOf } from './purpose'
 import { listUnanswered, type Voucher } from './twins'
 
@@ -28,7 +29,7 @@ export function toVoucherRow(voucher: Voucher): CheckRow {
     voucher,
     key: voucher.id + voucher.version,
     who: contributor ? nameOf(contributor) : (payee ?? ''),
-    what: `${CODES.voucher[voucher.kind]}，${CODES.source[voucher.source]}`,
+    what: `${nameVoucher(voucher)}，${CODES.source[voucher.source]}`,
     purpose: purpose_label,
     link: `/funds/${purpose.type}/${purpose.id}`,
     files: filesOf(voucher, file_ids),

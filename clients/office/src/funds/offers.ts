@@ -32,3 +32,7 @@ function describeSum(offer: Pledge): string {
 
 /** An offer's sum, if it has one, and its giver's words. */
 export const describeOffer = (offer: Pledge): string => [describeSum(offer), offer.note].filter(Boolean).join('，')
+
+/** A voucher's kind. A receipt of labour or goods is 折价. */
+export const nameVoucher = ({ kind, source }: { kind: string; source: string }): string =>
+  kind === 'receipt' && source === 'in_kind' ? '折价' : CODES.voucher[kind]!
