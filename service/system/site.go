@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/support/settings"
 )
@@ -54,17 +55,26 @@ type SiteForm struct {
 }
 
 // ReadSiteForm returns the current values for the console's forms on WeChat and the site's sponsor (主办单位). It includes
-// no secrets.
-func (s *Service) ReadSiteForm() SiteForm {
+// no secrets. It reads the stored values, because this server applies those that another one saved only after a while.
+func (s *Service) ReadSiteForm(ctx context.Context) (SiteForm, error) {
 	form := SiteForm{Fixed: []string{}}
-	for _, f := range append(form.Site.fields(), siteField{"web_appid", settings.WebAppID, &form.WebAppID},
+	fields := append(form.Site.fields(), siteField{"web_appid", settings.WebAppID, &form.WebAppID},
 		siteField{"verify_file", settings.WebVerifyFile, &form.VerifyFile},
-		siteField{"public_url", settings.PublicURL, &form.PublicURL}) {
-		if *f.value = s.Settings.Value(f.setting); s.Settings.IsFixed(f.setting) {
+		siteField{"public_url", settings.PublicURL, &form.PublicURL})
+	names := slicex.Map(fields, func(f siteField) string { return f.setting })
+	stored, err := settings.ReadNamed(s.DB.Read(ctx), s.Vault, names...)
+	if err != nil {
+		return form, err
+	}
+	for _, f := range fields {
+		*f.value = s.Settings.Value(f.setting)
+		if s.Settings.IsFixed(f.setting) {
 			form.Fixed = append(form.Fixed, f.name)
+		} else if value, isStored := stored[f.setting]; isStored {
+			*f.value = value
 		}
 	}
-	return form
+	return form, nil
 }
 
 // siteSettings validates the sponsor and filing numbers, and returns the settings to store. at is their location in the

@@ -269,6 +269,7 @@ func (e *editing) editSystem() {
 	} {
 		e.edit(e.admin, "PUT system/"+name, e.headerOf("system/status"), body)
 	}
+	e.Get(e.admin, staffAPI+"system/status").Has(`"sponsor":"鼓场街道"`) // as stored, although nothing has applied it
 	account := smsstandin.Account
 	sms := withFields(e.Get(e.admin, smsSetupPath).Want(200).At("settings").(object), object{"secret_id": account.SecretID,
 		"secret_key": account.SecretKey, "app_id": account.AppID, "sign_name": account.SignName})

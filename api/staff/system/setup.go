@@ -43,11 +43,12 @@ func (h *handlers) checkSetup(ctx context.Context, in *struct{ Body system.Setup
 	if err != nil {
 		return nil, err
 	}
+	form, err := h.System.ReadSiteForm(ctx)
 	return api.Answer(setupCheckBody{
 		FixedArea: h.System.FixedArea(), Folder: h.System.Backups.Folder, FolderFixed: h.System.Backups.FolderFixed,
 		WechatFixed: h.System.Settings.IsFixed(settings.WechatAppID), Disk: newFolderBody(folder),
-		Form: h.System.ReadSiteForm(),
-	}), nil
+		Form: form,
+	}), err
 }
 
 func (h *handlers) completeSetup(ctx context.Context, in *struct{ Body system.Setup }) (*api.Nothing, error) {

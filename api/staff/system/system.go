@@ -75,10 +75,14 @@ type systemStatusBody struct {
 }
 
 func (h *handlers) showStatus(ctx context.Context, _ *struct{}) (*api.Body[systemStatusBody], error) {
+	form, err := h.System.ReadSiteForm(ctx)
+	if err != nil {
+		return nil, err
+	}
 	set := h.System.Settings
 	return api.Answer(systemStatusBody{
 		CheckedAt: h.System.Now(), Checks: h.System.ReadStatus(ctx), WechatFixed: set.IsFixed(settings.WechatAppID),
-		AppID: set.Value(settings.WechatAppID), PublicURL: set.Value(settings.PublicURL), Form: h.System.ReadSiteForm(),
+		AppID: set.Value(settings.WechatAppID), PublicURL: form.PublicURL, Form: form,
 		MiniProgram:      miniProgramState{Released: set.MiniProgramReleased(), Version: h.System.MiniProgram.Version()},
 		TemplatesFixed:   set.TemplatesFixed(),
 		RestoredSettings: set.ListUnrestored(),

@@ -73,7 +73,7 @@ func SetRehearsal(tx *gorm.DB, keys *vault.Vault, isRehearsal bool) error {
 
 // IsRehearsal reports whether this server is a rehearsal. It reads no other setting, so a damaged one does not stop it.
 func IsRehearsal(db *gorm.DB, keys *vault.Vault) (bool, error) {
-	stored, err := readSelected(db, keys, "SELECT name, content FROM settings WHERE name = ?", Rehearsal)
+	stored, err := ReadNamed(db, keys, Rehearsal)
 	return stored[Rehearsal] != "", err
 }
 
@@ -85,6 +85,11 @@ func Load(ctx context.Context, db *store.DB, keys *vault.Vault) (map[string]stri
 // Read returns all stored settings, decrypted. Unlike Load, it can run inside a transaction.
 func Read(db *gorm.DB, keys *vault.Vault) (map[string]string, error) {
 	return readSelected(db, keys, "SELECT name, content FROM settings")
+}
+
+// ReadNamed is like Read for some settings. Another setting that is damaged does not stop it.
+func ReadNamed(db *gorm.DB, keys *vault.Vault, names ...string) (map[string]string, error) {
+	return readSelected(db, keys, "SELECT name, content FROM settings WHERE name IN ?", names)
 }
 
 func readSelected(db *gorm.DB, keys *vault.Vault, query string, args ...any) (map[string]string, error) {
