@@ -50,6 +50,8 @@ export interface RecordEdit<R, F extends object = object> extends OpenEdit, Writ
   /** The record under the version that is sent. What a save sends but the form does not show comes from here. */
   record: R
   open(record?: R): void
+  /** Takes the answer to one's own write, in a form that stays open or writes again. */
+  advance(record: R): void
 }
 
 function newWriter(fetch: Send): Writer {
@@ -113,10 +115,14 @@ export function useEdit<R extends object, F extends object>(
   let held: Origin | undefined
   let kept: Kept | undefined
 
-  function adopt(record: R): void {
-    opened = record
+  function advance(record: R): void {
     edit.record = record
     base = fill(record)
+  }
+
+  function adopt(record: R): void {
+    advance(record)
+    opened = record
     held = undefined
   }
 
@@ -180,6 +186,7 @@ export function useEdit<R extends object, F extends object>(
     keepIn: (keeper) => (kept = keeper),
     listTyped: () => listEdits(base, form),
     open,
+    advance,
     choose,
   })
   open()

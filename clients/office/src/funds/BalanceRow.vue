@@ -15,17 +15,20 @@ type Balance = Schema['StaffBalanceBody']
 const params = { path: { id: props.home.property_id } }
 const edit = useEdit(
   (): Balance => props.home,
-  ({ balance_fen }) => ({ balance_fen }),
-  { ...BALANCE_WORDING, read: () => want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params })) },
+  (): { balance_fen: number | '' } => ({ balance_fen: '' }), // so that typing the stored amount is her change too
+  {
+    ...BALANCE_WORDING,
+    others: ({ balance_fen, as_of }) => ({ balance_fen, as_of }),
+    read: () => want(api.GET('/api/v1/staff/properties/{id}/maintenance-fund', { params })),
+  },
 )
 const recorded = computed((): Balance => edit.record)
-const fen = ref<number>() // empty until she types, or chooses between two amounts
-watch(edit.form, ({ balance_fen }) => (fen.value = balance_fen ?? undefined), { flush: 'sync' })
+const fen = ref<number>()
+watch(edit.form, ({ balance_fen }) => (fen.value = balance_fen === '' ? undefined : balance_fen), { flush: 'sync' })
 const row = ref<HTMLElement>()
 const store = useAction(async () => {
   edit.form.balance_fen = fen.value!
   edit.open(await recordBalance(edit, params.path.id, fen.value!, props.asOf))
-  fen.value = undefined
   row.value?.nextElementSibling?.querySelector('input')?.focus()
 })
 </script>

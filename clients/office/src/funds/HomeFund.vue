@@ -20,7 +20,7 @@ const fund = useQuery(() => want(api.GET('/api/v1/staff/properties/{id}/maintena
 const edit = useEdit(
   () => fund.data.value,
   ({ balance_fen }) => ({ balance_fen: balance_fen ?? undefined, as_of: dateOf() }),
-  BALANCE_WORDING,
+  { ...BALANCE_WORDING, others: ({ as_of }) => ({ as_of }) },
 )
 const balance = edit.form
 const raise = reactive({ amount_fen: 0, received_on: dateOf(), reference: '' })

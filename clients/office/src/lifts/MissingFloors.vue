@@ -35,7 +35,7 @@ async function storeFloor(edit: FloorEdit): Promise<void> {
   if (!edit.form.floor || edit.form.floor === floorOf(edit.record)) return
   const params = { path: { id: edit.record.id } }
   const body = { floor: Number(edit.form.floor), reason: '编制加装电梯方案时核对楼层' }
-  edit.record = await want(edit.PATCH('/api/v1/staff/properties/{id}', { params, body }))
+  edit.advance(await want(edit.PATCH('/api/v1/staff/properties/{id}', { params, body })))
 }
 
 /** Tries every home, so that one press finds all conflicts. */

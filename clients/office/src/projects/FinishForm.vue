@@ -17,11 +17,12 @@ const edit = useProjectEdit(
   () => props.project,
   ({ dates, works }) => ({
     actual_finished: dates.finished?.actual ?? '',
-    done: doneOf(entersWorks ? works : [], (work) => work.quantity_hundredths || work.done_hundredths),
+    done: doneOf(entersWorks ? works : [], (work) => work.done_hundredths),
   }),
 )
 const { form } = edit
 const works = computed(() => (entersWorks ? edit.record.works : []))
+form.done = doneOf(works.value, (work) => work.quantity_hundredths || work.done_hundredths)
 const paid = ref<number | ''>('')
 
 const supplies = computed((): string[] => {

@@ -11,12 +11,13 @@ const edit = useProjectEdit(
   ({ responsible_unit = '', responsible_person = '' }) => ({ responsible_unit, responsible_person }),
 )
 const { form } = edit
-let isFilled = !props.fromScheme
 
 async function store(): Promise<void> {
   const params = { path: { id: props.project.id } }
-  if (!isFilled) edit.record = await want(edit.POST('/api/v1/staff/projects/{id}/fill-ledger', { params }))
-  isFilled = true
+  const isFilled = edit.record.works.length > 0 || edit.record.total_fen > 0 // by her first press, or by a colleague
+  if (props.fromScheme && !isFilled) {
+    edit.advance(await want(edit.POST('/api/v1/staff/projects/{id}/fill-ledger', { params })))
+  }
   await changeTerms(edit, form)
 }
 </script>

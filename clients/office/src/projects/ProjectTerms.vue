@@ -37,9 +37,11 @@ const addWork = () => form.works.push({ id: '', class: 'basic', item: '', unit: 
 
 if (props.asked === 'works' && !form.works.length) addWork()
 
+const opened = edit.record.works
+const findWork = (works: typeof opened, id: string) => works.find((_, i) => nameDone(works, i) === id)
+
 function readWork({ id, quantity, ...typed }: (typeof form.works)[number]) {
-  const { works } = edit.record
-  const stored = works.find((_, i) => nameDone(works, i) === id)
+  const stored = findWork(edit.record.works, id) ?? findWork(opened, id) // a colleague may have renamed the line
   return { ...stored, ...typed, quantity_hundredths: Math.round(quantity * 100) }
 }
 

@@ -17,7 +17,7 @@ export const hasGap = (project: Project, code: string): boolean =>
 /** Changes some terms, and leaves the others as the edit's version has them. */
 export async function changeTerms(edit: ProjectEdit, changes: Partial<Terms>): Promise<void> {
   const body = { ...termsOf(edit.record), ...changes }
-  edit.record = await want(edit.PUT('/api/v1/staff/projects/{id}', { params: toParams(edit.record), body }))
+  edit.advance(await want(edit.PUT('/api/v1/staff/projects/{id}', { params: toParams(edit.record), body })))
 }
 
 /** What is planned of a line of works. Its quantity done is needed only if one was planned. */
@@ -30,7 +30,7 @@ export const toBasisPoints = (percent: number | ''): number | undefined =>
 
 export async function setActualDay(edit: ProjectEdit, milestone: string, day: string): Promise<void> {
   const body = { dates: { [milestone]: { actual: day } } }
-  edit.record = await want(edit.PUT('/api/v1/staff/projects/{id}/dates', { params: toParams(edit.record), body }))
+  edit.advance(await want(edit.PUT('/api/v1/staff/projects/{id}/dates', { params: toParams(edit.record), body })))
 }
 
 /** Stores a paper; without a title it is named after its kind. */
