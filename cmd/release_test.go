@@ -384,6 +384,8 @@ var intendedDifferences = map[string]string{
 	`/projects/.* \.steps\.links\.willingness is /motions/new\S+, and was \S+do=ask_willingness$`: "a poll has one form",
 
 	`/staff/projects/\w+ \.allowed has 6 items, and had 5$`: "stop replaces may_stop",
+
+	`/pledges\S* \.items\.sources\.received_fen is [1-9]\S*, and was 0$`: "a refund stands beside 已收, and is not taken off",
 }
 
 func isIntended(difference string) bool {

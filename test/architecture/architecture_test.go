@@ -30,6 +30,7 @@ var layers = [][]string{
 	{"model/rule", "model/rule/vote", "model/rule/roster", "model/rule/share", "model/rule/term", "model/rule/complaint",
 		"model/rule/opinion", "model/rule/scheme", "model/rule/project", "model/rule/assess", "model/rule/committee"},
 	{"model/rule/settle", "model/rule/collect"},
+	{"model/rule/lift"},
 	{"model", "model/migration"},
 	{"internal/fault", "internal/durable", "internal/robot", "internal/sms"},
 	{"internal/acme"},
@@ -142,7 +143,7 @@ func TestImportsPointDownOnly(t *testing.T) {
 			if layerOf(below) >= layerOf(pkg) {
 				t.Errorf("%s must not import %s", pkg, below)
 			}
-			shared := []string{"internal/slicex", "model/quantity", "model/rule/share", "model/rule/way"}
+			shared := []string{"internal/slicex", "model/quantity", "model/rule/share", "model/rule/way", "model/rule/collect"}
 			if strings.HasPrefix(pkg, "model/rule/") && !slices.Contains(shared, below) {
 				t.Errorf("%s is pure and must not import %s", pkg, below)
 			}
