@@ -5,7 +5,7 @@ import { bookOnly } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inspect, makeEstate, openPicture, passMotion, PICTURE } from './tasks.mjs'
+import { download, fill, inspect, makeEstate, openPicture, passMotion, PICTURE, today } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 let token, estate, ledger
@@ -61,6 +61,20 @@ test('balances are typed home by home with Enter, and zero is a balance', async 
   }
   await inspect(page, 'balances')
   assert.deepEqual([await balanceOf(2), await balanceOf(3), await balanceOf(4)], [123_456, 0, null])
+})
+
+test("a balance that is typed as it was stored does not give way to a colleague's without a choice", async () => {
+  const { page } = await at('street', ledger)
+  await choose(page, '更多', '维修资金余额')
+  const field = page.getByLabel('1栋1单元201 账面余额')
+  await field.fill('1234.56')
+  const path = `/properties/${estate.homes[2].id}/maintenance-fund`
+  await call(await logIn('community'), 'PUT', path, { balance_fen: 80_000, as_of: today })
+  await field.press('Enter')
+  await page.getByRole('button', { name: '用我填的' }).click()
+  await field.press('Enter')
+  await page.getByLabel('1栋1单元202 账面余额').and(page.locator(':focus')).waitFor()
+  assert.equal(await balanceOf(2), 123_456)
 })
 
 test('raised money is added to a home’s fund by a second person, and reversed', async () => {

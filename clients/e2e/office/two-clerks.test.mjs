@@ -99,6 +99,20 @@ test('a report with an old figure does not take the progress back', async () => 
   assert.equal((await call(token, 'GET', path)).works_done_bp, 6000)
 })
 
+test("the plan's quantity does not replace what a colleague has recorded as done", async () => {
+  const path = await makeProject()
+  const clerk = await at('street', path + '?do=finished')
+  await fill(clerk.dialog, { 完工日期: today, 已经核对: true })
+  const [planned] = (await call(token, 'GET', path)).works
+  const works = [{ ...planned, done_hundredths: 59_000 }]
+  await call(await logIn('community'), 'PUT', path, { batch_year: thisYear, works })
+
+  assert.match(await meetConflict(clerk), /和您都改了「屋面防水完成量」/)
+  await clerk.dialog.getByRole('button', { name: '用同事填的' }).click()
+  await clerk.send('保存')
+  assert.equal((await call(token, 'GET', path)).works[0].done_hundredths, 59_000)
+})
+
 test('typing that outlasts a reload undoes nothing either', async () => {
   const path = await makeProject()
   const before = await openLedger('street', path)
