@@ -34,7 +34,10 @@ func (r Receivable) Warn(v *model.Voucher) []ExpenseWarning {
 
 // ReadReceivables returns, by pledge id, the amounts for which receipts may still be entered on the given pledges (认缴).
 func (s *Service) ReadReceivables(ctx context.Context, ids []string) (map[string]Receivable, error) {
-	db := s.DB.Read(ctx)
+	return s.readReceivables(s.DB.Read(ctx), ids)
+}
+
+func (s *Service) readReceivables(db *gorm.DB, ids []string) (map[string]Receivable, error) {
 	rows, err := findPledges(db, "id IN ?", ids)
 	if err != nil || len(rows) == 0 {
 		return nil, err

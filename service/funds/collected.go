@@ -11,6 +11,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -192,31 +193,32 @@ func recheckCollectedRefund(tx *gorm.DB, c *model.Collection, v *model.Voucher) 
 // reversed: a larger sum is then entered twice, or from a page that is out of date.
 func checkCollectedRefund(a *dues.Account, c *model.Collection, v *model.Voucher) error {
 	var own dues.SourcePayment
-	var held quantity.Fen
-	for _, p := range a.Payments {
-		held += p.Held()
-		if p.PledgeID == v.PledgeID && p.Source == v.Source {
+	var undone quantity.Fen
+	for _, p := range a.ByPledge[v.PledgeID] {
+		undone += p.Reversed + p.Returned
+		if p.Source == v.Source {
 			own = *p
 		}
 	}
-	undone := own.Reversed + own.Returned
-	lookedOverpaid := undone > 0 && dues.SumPayments(a.ByPledge[v.PledgeID]).Received+undone > own.Asked
+	held := slicex.Sum(a.Payments, (*dues.SourcePayment).Held)
+	home := dues.SumPayments(a.ByPledge[v.PledgeID])
+	lookedOverpaid := undone > 0 && home.Received+undone > own.Asked
 	refusal := ErrAboveRemainder.WithExtra("at_most_fen", int64(own.RefundDue))
 	switch {
 	case v.Source == model.InKind:
 		return errLabourRefund
 	case v.Amount <= own.RefundDue:
 		return nil
-	case own.Reversing > 0:
+	case home.Reversing > 0:
 		return refusal.WithDetail(reversedIsNoRefund)
 	case v.Amount > own.Held():
 		return ErrAboveReceived.WithExtra("at_most_fen", int64(own.RefundDue))
-	case own.Leaving > 0:
-		return refusal.WithDetail(describeRepeatedRefund(own.Leaving))
+	case home.Leaving > 0:
+		return refusal.WithDetail(describeRepeatedRefund(home.Leaving))
 	case c.EndedAt != nil || a.SumLeft() < held:
 		return refusal
 	case lookedOverpaid:
-		return refusal.WithDetail("这一户多交的钱已经退还或者冲销，请不要重复退款")
+		return refusal.WithDetail("这一户多交的钱已经退还或者冲销，请不要重复退款；确要退还其余的钱，请先更正这一户的应交金额")
 	}
 	return nil
 }

@@ -107,7 +107,8 @@ func sumContributions(c *document.Certificate, of []*contribution) bool {
 	}
 	for _, one := range of {
 		if one.holds {
-			c.RefundDue, c.PaidByOthers = c.RefundDue+one.pledge.Standing.RefundDue, c.PaidByOthers+one.others
+			c.RefundDue += one.pledge.OwedBack()
+			c.PaidByOthers += one.others
 		}
 		for source, fen := range one.pledged {
 			parts[source].Pledged += fen

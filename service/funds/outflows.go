@@ -41,7 +41,8 @@ func checkBalance(tx *gorm.DB, v *model.Voucher) error {
 	return refuseAbove(all.Limit(v.Source), v, ErrAboveAssets)
 }
 
-// checkPaidIn returns ErrAboveReceived if the refund v is more than its payer has paid in from v's source.
+// checkPaidIn returns ErrAboveReceived if the refund or reversal v is more than its payer has paid in from v's source
+// and not got back.
 func checkPaidIn(tx *gorm.DB, v *model.Voucher) error {
 	scope := payout.Around(v)
 	scope.PledgeID = v.PledgeID
@@ -75,7 +76,7 @@ func (s *Service) prepareOutflow(tx *gorm.DB, v *model.Voucher, checkedBy string
 	if err != nil || !isOutflow {
 		return err
 	}
-	if v.Kind == model.Refund {
+	if v.Kind != model.Expense {
 		if err := checkPaidIn(tx, v); err != nil {
 			return err
 		}
@@ -96,6 +97,33 @@ func (s *Service) prepareOutflow(tx *gorm.DB, v *model.Voucher, checkedBy string
 		return err
 	}
 	return dues.CheckEarmarks(tx, v)
+}
+
+// limitGiftRefunds lowers the refund that can be entered on an estate's pledges outside any collection to what the
+// estate can pay out. The whole refund then stays as the claim.
+func limitGiftRefunds(tx *gorm.DB, all []PledgeView) error {
+	for i := range all {
+		p := &all[i]
+		st := &p.Standing
+		if p.PurposeType != model.ForEstate || p.CollectionID != "" || st.RefundDue == 0 {
+			continue
+		}
+		balances, err := payout.Read(tx, payout.Scope{Type: p.PurposeType, LedgerIDs: []string{p.PurposeID}})
+		if err != nil {
+			return err
+		}
+		var payable quantity.Fen
+		for _, b := range balances {
+			if b.CollectionID == "" {
+				payable += max(min(b.Free, st.BySource[b.Source]), 0)
+			}
+		}
+		if payable < st.RefundDue {
+			st.Refund.Claim = st.RefundDue
+			st.RefundDue = payable
+		}
+	}
+	return nil
 }
 
 // listOutflows returns the outflows of a lift's account.

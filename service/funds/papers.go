@@ -192,8 +192,8 @@ func notesOn(p *PledgeView) string {
 	if p.Standing.Because != "" {
 		notes = append(notes, LapseWords[p.Standing.Because])
 	}
-	if p.Standing.RefundDue > 0 {
-		notes = append(notes, "应退 "+p.Standing.RefundDue.String()+" 元")
+	if owed := p.OwedBack(); owed > 0 {
+		notes = append(notes, "应退 "+owed.String()+" 元")
 	}
 	if p.Standing.Settled != nil && p.Standing.StillToCome() > 0 {
 		notes = append(notes, "结算应补 "+p.Standing.StillToCome().String()+" 元")

@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -94,17 +95,48 @@ func claimSlot(tx *gorm.DB, v *model.Voucher, refusal *fault.Error) error {
 	return store.Exec(tx, "free the number of voucher "+id, "UPDATE vouchers SET slot = id WHERE id = ?", id)
 }
 
-// isBankRowTaken selects whether a bank transaction that a receipt stood for no longer has room for it.
-const isBankRowTaken = `SELECT EXISTS (SELECT 1 FROM (SELECT movement_id AS id FROM bank_receipts WHERE voucher_id = @id
+// The SQL for what has taken the place of a receipt since its reversal was entered.
+const (
+	isLaterReceipt = `v.kind = 'receipt' AND +v.stage IN ('entered', 'booked') AND v.entered_at >= @since AND v.id <> @id
+AND NOT ` + payout.IsBeingReversed
+	// isPaperTaken selects whether a later receipt has its number and amount, for any home of the estate.
+	isPaperTaken = `SELECT EXISTS (SELECT 1 FROM vouchers v WHERE v.reference = @reference AND v.amount = @amount
+AND v.estate_id = @estate AND ` + isLaterReceipt + ")"
+	// isBankRowTaken selects whether later receipts leave no room for it in a bank transaction that it stood for.
+	isBankRowTaken = `SELECT EXISTS (SELECT 1 FROM (SELECT movement_id AS id FROM bank_receipts WHERE voucher_id = @id
 UNION SELECT subject_id FROM twin_answers WHERE twin_id = @id AND is_same
 UNION SELECT id FROM bank_movements WHERE reference = @reference AND amount = @amount) linked
-JOIN bank_movements m ON m.id = linked.id WHERE m.amount - @amount < (SELECT SUM(v.amount) FROM bank_receipts b
-JOIN vouchers v ON v.id = b.voucher_id WHERE b.movement_id = m.id
-AND v.stage IN ('entered', 'booked') AND NOT ` + payout.IsBeingReversed + "))"
+JOIN bank_movements m ON m.id = linked.id WHERE EXISTS (SELECT 1 FROM bank_receipts b
+JOIN vouchers v ON v.id = b.voucher_id WHERE b.movement_id = m.id AND ` + isLaterReceipt + `)
+AND m.amount - @amount < (SELECT SUM(v.amount) FROM bank_receipts b JOIN vouchers v ON v.id = b.voucher_id
+WHERE b.movement_id = m.id AND v.stage IN ('entered', 'booked') AND NOT ` + payout.IsBeingReversed + "))"
+	hasPaidAgain = "SELECT EXISTS (SELECT 1 FROM vouchers v WHERE v.pledge_id = @pledge AND " + isLaterReceipt + ")"
+)
+
+// refuseReplaced returns ErrEnteredAgain if the payment of a receipt was entered again while its reversal waited: under
+// its number, from its bank transaction, or for its payer, who would then have paid too much.
+func (s *Service) refuseReplaced(tx *gorm.DB, receipt, reversal *model.Voucher) error {
+	args := map[string]any{"id": receipt.ID, "reference": receipt.Reference, "amount": receipt.Amount,
+		"estate": receipt.EstateID, "pledge": receipt.PledgeID, "since": reversal.EnteredAt}
+	of := "what replaces voucher " + receipt.ID
+	for _, query := range []string{isPaperTaken, isBankRowTaken} {
+		if isTaken, err := store.Value[bool](tx, of, query, args); err != nil || isTaken {
+			return cmp.Or[error](err, ErrEnteredAgain)
+		}
+	}
+	if hasPaid, err := store.Value[bool](tx, of, hasPaidAgain, args); err != nil || !hasPaid {
+		return err
+	}
+	receivables, err := s.readReceivables(tx, []string{receipt.PledgeID})
+	if err == nil && receivables[receipt.PledgeID].Open < receipt.Amount {
+		return ErrEnteredAgain
+	}
+	return err
+}
 
 // restoreSlot runs when the reversal v is rejected. It returns the slot to the voucher that stays booked. It returns
-// ErrEnteredAgain if a correction has taken the slot or the bank transaction, so that no payment counts twice.
-func restoreSlot(tx *gorm.DB, v *model.Voucher) error {
+// ErrEnteredAgain if a correction has taken that voucher's place, so that no payment counts twice.
+func (s *Service) restoreSlot(tx *gorm.DB, v *model.Voucher) error {
 	if v.Kind != model.Reversal {
 		return nil
 	}
@@ -112,13 +144,12 @@ func restoreSlot(tx *gorm.DB, v *model.Voucher) error {
 	if err != nil {
 		return err
 	}
-	args := map[string]any{"id": first.ID, "reference": first.Reference, "amount": first.Amount}
-	switch isTaken, err := store.Value[bool](tx, "the bank row of voucher "+first.ID, isBankRowTaken, args); {
-	case err != nil:
-		return err
-	case isTaken:
-		return ErrEnteredAgain
-	case first.Slot != first.ID:
+	if first.Kind == model.Receipt {
+		if err := s.refuseReplaced(tx, first, v); err != nil {
+			return err
+		}
+	}
+	if first.Slot != first.ID {
 		return nil
 	}
 	first.Slot = slotOf(first)

@@ -78,6 +78,16 @@ func (s PledgeState) Line() *SettledLine { return cmp.Or(s.Settled, s.OutdatedLi
 // SumLeaving returns the total of the refunds that await their second check.
 func (s PledgeState) SumLeaving() quantity.Fen { return sumFen(s.Leaving) }
 
+// OwedBack returns the refund that papers state as owed, including what is entered but not booked. It leaves out what a
+// lift cannot pay yet, because that is an estimate.
+func (p *PledgeView) OwedBack() quantity.Fen {
+	owed := p.Standing.RefundDue
+	if p.PurposeType == model.ForEstate {
+		owed = max(owed, p.Standing.Refund.Claim)
+	}
+	return owed + p.Standing.SumLeaving()
+}
+
 // SumReversing returns the total of the receipts whose reversal awaits its second check.
 func (s PledgeState) SumReversing() quantity.Fen { return sumFen(s.Reversing) }
 
@@ -330,6 +340,9 @@ func (s *Service) computeStates(tx *gorm.DB, rows []model.Pledge, states map[str
 		return nil, err
 	}
 	if err := applyCollections(tx, all); err != nil {
+		return nil, err
+	}
+	if err := limitGiftRefunds(tx, all); err != nil {
 		return nil, err
 	}
 	if err := s.applyLiftAccounts(tx, all, states); err != nil {

@@ -296,3 +296,69 @@ func TestTheRightPaymentIsEnteredWhileTheWrongOneIsBeingReversed(t *testing.T) {
 		l.check(reversal).Want(200)
 	})
 }
+
+func TestAReversalIsNotRejectedOnceItsPaymentStandsAgain(t *testing.T) {
+	t.Parallel()
+	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
+		l := signed(threeShares...)
+		enter := func(home, yuan int, number string) apitest.Answer {
+			return l.Post(l.clerk, pledges+"/"+l.pledges[home]+"/receipts", l.entry(yuan*100, number)).Want(201)
+		}
+		reversal := l.enterReversal(l.check(enter(0, 60_000, "收-1")).Want(200)).Want(200)
+		renumbered := enter(0, 60_000, "收-2")
+		l.rejectVoucher(reversal).Code(409, "receipt_entered_again")
+		l.rejectVoucher(renumbered).Want(200)
+		onOtherDoor := enter(1, 60_000, "收-1")
+		l.rejectVoucher(reversal).Code(409, "receipt_entered_again")
+		l.rejectVoucher(onOtherDoor).Want(200)
+		l.rejectVoucher(reversal).Want(200)
+
+		// Neither an earlier payment under the same number nor a further instalment takes its place.
+		l.check(enter(1, 20_000, "批量")).Want(200)
+		reversal = l.enterReversal(l.check(enter(2, 20_000, "批量")).Want(200)).Want(200)
+		l.check(enter(2, 30_000, "收-3")).Want(200)
+		l.rejectVoucher(reversal).Want(200)
+		l.wantCash(130_000, 130_000)
+	})
+}
+
+func TestARefundedReceiptIsNotReversedOnTheNeighboursMoney(t *testing.T) {
+	t.Parallel()
+	eachLiftAccount(t, func(t *testing.T, signed func(...int) *liftAccount) {
+		l := signed(threeShares...)
+		l.pay(60_000)
+		paid := l.check(l.enter(l.pledges[1], "receipts", "cash", 20_000).Want(201)).Want(200)
+		l.check(l.enter(l.pledges[1], "refunds", "cash", 20_000).Want(201)).Want(200)
+		l.check(l.enterReversal(paid).Want(200)).Code(409, "above_received")
+	})
+}
+
+func TestAReversalOfAnotherSourceStopsACollectionsRefund(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		c.check(c.pay(0, 1200_00, "cash")).Want(200)
+		wrong := c.check(c.pay(0, 1200_00, "hpf")).Want(200)
+		refund := c.payBack(0, 1200_00, "cash").Want(201)
+		reversal := c.enterReversal(wrong).Want(200)
+		c.check(refund).Code(409, "above_collection_refund")
+		c.check(reversal).Want(200)
+		c.check(refund).Code(409, "above_collection_refund")
+	})
+}
+
+func TestAGiftsRefundIsOfferedOnlyAsFarAsTheEstateCanPayIt(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		id := c.entered("estate", c.estateID, object{"type": "household", "property_id": c.flats[1]}, "cash", 10_000_00).
+			Want(201).Text("id")
+		gift := pledges + "/" + id
+		receipt := c.Post(c.clerk, gift+"/receipts", c.entry(10_000_00, "捐")).Want(201)
+		c.Post(c.clerk, gift+"/withdraw", object{}).Want(200)
+		c.check(receipt).Want(200)
+		bill := c.payBill(6000_00, "").Want(201)
+		c.Get(c.clerk, gift).Has(`"refund_due_fen":400000`, `"refund_claim_fen":1000000`)
+		c.rejectVoucher(bill).Want(200)
+		c.Get(c.clerk, gift).Has(`"refund_due_fen":1000000`).Lacks("refund_claim_fen")
+	})
+}

@@ -72,7 +72,7 @@ type PledgeBody struct {
 	Owed     quantity.Fen   `json:"owed_fen" doc:"the part of to_come_fen that the payer has agreed to and is now asked to pay"`
 	NotAsked funds.NotAsked `json:"not_asked_because,omitempty" enum:"@not_asked"`
 
-	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"for a pledge to a lift or a collection: refund_due_fen plus the refund that the account cannot pay yet"`
+	Claim      quantity.Fen       `json:"refund_claim_fen,omitempty" doc:"refund_due_fen plus the refund that the account cannot pay yet; for a gift to an estate, only if there is such a part"`
 	Settlement *OwnSettlementBody `json:"settlement,omitempty" doc:"the lift's settlement (结算) with the home's balance; amount_fen then normally follows the home's part of the cost, up to what the home has agreed to or paid"`
 
 	Leaving          quantity.Fen `json:"leaving_fen,omitempty" doc:"the total of the refunds that await the second check"`
