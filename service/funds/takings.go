@@ -104,7 +104,7 @@ func (a *LiftAccount) listDues() map[string]collect.Dues {
 	}
 	for _, p := range a.parties {
 		if !p.Outside {
-			t := collect.Takings{Received: p.Money() + refunded[p.ID], Refunded: refunded[p.ID], InKind: p.InKind}
+			t := collect.Takings{Received: p.Paid - p.InKind + refunded[p.ID], Refunded: refunded[p.ID], InKind: p.InKind}
 			all[p.ID] = collect.NewDues(asked[p.ID], t, 0)
 		}
 	}

@@ -109,7 +109,7 @@ const remindAll = async () => (reminded.value = await remind.run())
         <tbody>
           <tr v-if="sums.gifts_fen"><td>居民出资到账</td><td colspan="2" class="n"><template v-if="published.length">筹资 {{ yuan(sums.collected_fen ?? 0) }} 元，</template>自愿出资 {{ yuan(sums.gifts_fen) }} 元</td></tr>
           <tr v-if="published.length"><td>全部来源</td><td colspan="2" class="n">到账 {{ yuan(sums.in_fen) }} 元，认缴 {{ yuan(sums.pledged_fen) }} 元（不含未认缴的应出金额）</td></tr>
-          <tr v-else><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen }]" /></td><td class="n">到账 {{ yuan(sums.in_fen) }} / {{ yuan(sums.pledged_fen) }} 元</td></tr>
+          <tr v-else><td>认缴 {{ sums.pledges }} 笔</td><td class="gb"><BarLine :whole="sums.pledged_fen" :parts="[{ value: sums.in_fen - sums.refunded_fen + (sums.in_kind_fen ?? 0) }]" /></td><td class="n">到账 {{ yuan(sums.in_fen) }}<template v-if="sums.in_kind_fen"> + 折价 {{ yuan(sums.in_kind_fen) }}</template> / {{ yuan(sums.pledged_fen) }} 元</td></tr>
           <tr><td>已用</td><td class="gb"><BarLine :whole="sums.in_fen" :parts="[{ value: sums.out_fen }, { value: sums.refunded_fen, look: 'grey' }]" /></td><td class="n">支出 {{ yuan(sums.out_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元</td></tr>
           <tr><td>结余</td><td colspan="2" class="n">{{ yuan(sums.in_fen - sums.refunded_fen - sums.out_fen) }} 元<span v-if="sums.in_kind_fen" class="soft">（另有捐物、投工投劳折价 {{ yuan(sums.in_kind_fen) }} 元，不计入到账和结余）</span></td></tr>
         </tbody>

@@ -47,6 +47,7 @@ const sums = computed(() => {
   if (showsPayments.value) {
     columns.push({ head: '折价', fenOf: (row) => row.in_kind_fen })
     columns.push({ head: '已退', fenOf: (row) => row.refunded_fen })
+    columns.push({ head: '多交', fenOf: (row) => row.overpaid_fen })
     columns.push({ head: isSettled.value ? '应补' : '还差', fenOf: (row) => row.open_fen, isAmber: true })
     columns.push({ head: '应退', fenOf: (row) => row.refund_claim_fen, isAmber: true })
   } else if (props.isFull || isSigning.value) {
