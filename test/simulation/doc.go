@@ -95,14 +95,16 @@
 // # The shuffle
 //
 // TestShuffle has no model. It draws one estate's month from a seed: sheets, corrections, phone and waiting answers,
-// denials and changes of the register, for an owners' vote, a poll and three surveys. It enters the month on a new
-// server in each of three orders, finishes every open matter in one fixed way, and requires equal sealed totals and
-// survey figures. Residents' acts and the clock keep their places, and no entry passes an act that it would bar or
-// enable. A failure prints the homes that differ, with their entries. To play further seeds:
+// denials and changes of the register, for an owners' vote, a poll and three surveys. A collection and a lift get
+// payments, reversals, expenses and the refunds that their screens offer, and each check is an entry of its own. It
+// enters the month on a new server in each of three orders, finishes every open matter in one fixed way, and requires
+// equal sealed totals, survey figures and balances. Phone, board, ledger, reports and exports must then show the same
+// yuan under the same word. Residents' acts and the clock keep their places, and no entry passes an act that it would
+// bar or enable. A failure prints the homes that differ, with their entries. To play further seeds:
 //
 //	go test ./test/simulation -run TestShuffle -shuffle.seed=100 -shuffle.count=40
 //
 // It leaves out what still depends on the order. Only a consent survey's base follows the register, so no home joins or
 // leaves the audience of the other two. An owner who turns out to be a tenant answers a poll by phone or on paper, not
-// both.
+// both. No clerk refunds to a home before she has entered the reversal of a receipt that is not that home's.
 package simulation

@@ -45,7 +45,7 @@ func TestShuffle(t *testing.T) {
 	if *firstMonth != 0 || played < len(seeds) || t.Failed() {
 		return
 	}
-	for _, kind := range slices.Concat(registerKinds, voteKinds, surveyKinds) {
+	for _, kind := range slices.Concat(registerKinds, voteKinds, surveyKinds, moneyKinds) {
 		if met[kind] == 0 {
 			t.Errorf("the fixed seeds never produced %q", kind)
 		}

@@ -22,7 +22,7 @@ const (
 // fact is something that happened. A new kind needs a function that draws it, and its name in a list of kinds.
 type fact struct {
 	kind    string
-	subject string // the vote or survey, or empty for the register
+	subject string // the vote, survey or account, or empty for the register
 	home    string
 	detail  string // for the report of a failure
 	at      time.Duration
@@ -65,6 +65,7 @@ func drawMonth(seed uint64) *month {
 			return true
 		}})
 	}
+	m.drawMoney()
 	return m
 }
 

@@ -15,6 +15,7 @@ import (
 
 	"gongdi/api/apitest"
 	"gongdi/internal/store"
+	"gongdi/test/takings"
 )
 
 // mostRounds bounds the work on open matters. If more is needed, something comes back however often it is finished.
@@ -39,6 +40,7 @@ type replay struct {
 	history []slot // with what was done about open matters
 	met     map[string]int
 	figures map[figureKey]string
+	takings takings.Sums // of the accounts that are finished
 }
 
 func newReplay(t *testing.T, m *month, db *store.DB, met map[string]int) *replay {
@@ -47,7 +49,8 @@ func newReplay(t *testing.T, m *month, db *store.DB, met map[string]int) *replay
 	app.Identity.StaffIdle = twoYears
 	app.Identity.ResidentSession = twoYears
 	r := &replay{t: t, month: m, app: app, met: met, ids: map[any]string{}, tokens: map[*phone]string{},
-		numbers: map[*sheet]int{}, entered: map[*fact]bool{}, figures: map[figureKey]string{}}
+		numbers: map[*sheet]int{}, entered: map[*fact]bool{}, figures: map[figureKey]string{},
+		takings: takings.Sums{}}
 	r.clerk = app.Staff("street", apitest.Street)
 	r.second = app.Staff("street", apitest.Street)
 	r.decider = app.Staff("street", apitest.Street)
