@@ -24,6 +24,8 @@ import (
 	"testing"
 	"time"
 
+	"gorm.io/gorm"
+
 	"gongdi/api/apitest"
 	"gongdi/internal/cache"
 	"gongdi/internal/files"
@@ -509,4 +511,16 @@ func (v *victim) useSlowPlatform(delay time.Duration, phones, kills int) (platfo
 	v.settings = append(v.settings,
 		"GONGDI_WECHAT_APPID=wx-test", "GONGDI_WECHAT_SECRET=secret", "GONGDI_WECHAT_BASE_URL="+web.URL)
 	return platform, web.URL
+}
+
+// makeReadOnly has SQLite refuse all writes. No rollback undoes the pragma, so it is sent outside a transaction.
+func makeReadOnly(t *testing.T, db *store.DB) {
+	t.Helper()
+	var writer gorm.ConnPool
+	apitest.Check(t, store.Tx(t.Context(), db, func(tx *gorm.DB) error {
+		writer = tx.ConnPool
+		return nil
+	}))
+	_, err := writer.ExecContext(t.Context(), "PRAGMA query_only = ON")
+	apitest.Check(t, err)
 }

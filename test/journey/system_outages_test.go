@@ -416,7 +416,7 @@ func checkStoredAlarmOutage(t *testing.T, h *apitest.App, o outage) {
 func checkUnstoredAlarmOutage(t *testing.T, h *apitest.App, o outage) {
 	g := o.breakRobot(t)
 	watch, _ := watchWithoutHolidays(h, g)
-	(&street{App: h}).exec("PRAGMA query_only = ON")
+	makeReadOnly(t, h.DB)
 	raise := func() {
 		h.Wait(time.Minute)
 		if _, err := watch.RaiseAlarms(t.Context()); err == nil {

@@ -24,13 +24,7 @@ func TestALockedOrFullSQLiteIsAnAlarmAndAnOutage(t *testing.T) {
 	}
 	v.checkLock(fill, func() { apitest.Check(t, run("PRAGMA max_page_count = 1000000")) }, "storage_full", "磁盘已满")
 
-	var writer gorm.ConnPool // A transaction with this pragma could not be repeated: no rollback undoes it.
-	apitest.Check(t, store.Tx(t.Context(), v.DB, func(tx *gorm.DB) error {
-		writer = tx.ConnPool
-		return nil
-	}))
-	_, err := writer.ExecContext(t.Context(), "PRAGMA query_only = ON")
-	apitest.Check(t, err)
+	makeReadOnly(t, v.DB)
 	watch := v.System.NewWriteWatch()
 	v.group.Busy.Store(true)
 	for minute := range 4 {
