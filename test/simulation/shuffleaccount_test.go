@@ -2,7 +2,6 @@ package simulation
 
 import (
 	"fmt"
-	"slices"
 
 	"gongdi/api/apitest"
 	"gongdi/test/takings"
@@ -166,23 +165,16 @@ func (a *shuffledAccount) finish(r *replay) {
 	a.noteHomes(r)
 }
 
-// noteHomes notes each home's sums. A collection's surplus is noted without its homes, because the odd fen among homes
-// that paid the same goes by their ids, which differ from server to server.
+// noteHomes notes each home's sums.
 func (a *shuffledAccount) noteHomes(r *replay) {
 	rows := a.readHomes(r)
-	var surpluses []int
 	for _, f := range a.flats {
 		ofHome := map[string]int{}
 		for _, name := range homeSums {
 			ofHome[name] = rows[r.ids[f]].number(name)
 		}
-		surplus := rows[r.ids[f]].number("surplus_refunded_fen")
-		surpluses = append(surpluses, surplus)
-		ofHome["refunded_fen"] -= surplus
 		r.figures[figureKey{subject: a.name, home: f.label(), name: "sums"}] = fmt.Sprint(ofHome)
 	}
-	slices.Sort(surpluses)
-	r.figures[figureKey{subject: a.name, name: "surpluses"}] = fmt.Sprint(surpluses)
 }
 
 var homeSums = []string{"received_fen", "refunded_fen", "in_kind_fen", "refund_claim_fen", "open_fen", "to_come_fen"}

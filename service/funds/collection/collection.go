@@ -14,6 +14,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -175,10 +176,13 @@ func (s *Service) PublishCollection(ctx context.Context, caller model.Caller, of
 		if obstacle != "" {
 			return ErrCollectionNotReady.WithExtra("obstacle", obstacle).WithDetail(obstacle)
 		}
+		// The ids ascend with the doors, because their order decides who gets the odd fen of a refund.
+		ids := slicex.Map(homes, func(dues.AskedHome) string { return store.NewID() })
+		slices.Sort(ids)
 		rows := make([]model.CollectionHome, len(homes))
 		for i := range homes {
 			rows[i] = homes[i].CollectionHome
-			rows[i].ID = store.NewID()
+			rows[i].ID = ids[i]
 		}
 		if err := store.InsertAll(tx, rows); err != nil {
 			return err
