@@ -50,7 +50,11 @@ func checkPaidIn(tx *gorm.DB, v *model.Voucher) error {
 	if err != nil {
 		return err
 	}
-	return refuseAbove(all.Of(v.Source), v, ErrAboveReceived)
+	paid := all.Of(v.Source)
+	if v.Kind == model.Reversal { // It goes before a refund that waits, because that would pay back what never came.
+		paid = payout.Balance{Free: paid.Free + paid.Waiting}
+	}
+	return refuseAbove(paid, v, ErrAboveReceived)
 }
 
 func refuseAbove(limit payout.Balance, v *model.Voucher, refusal *fault.Error) error {

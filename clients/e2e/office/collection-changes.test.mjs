@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
+import { findEntry, typeDoor } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
@@ -141,4 +142,15 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   await resident.tap('该退给您家200元')
   await resident.sees('眼下不够退')
   await savePicture(resident.page, 'phone-collection-short')
+})
+
+test('a payment that is typed after a colleague has ended the collection stays with its refusal', async () => {
+  const { path } = await startCollection('已结束')
+  const { page } = await at('street', '/funds' + path)
+  await typeDoor(page, '1栋1单元101')
+  await call(await logIn('community'), 'POST', path + '/close', { reason: '不做了' })
+  await page.keyboard.press('Enter')
+  await page.getByRole('button', { name: '恢复筹资' }).waitFor()
+  assert.match(await findEntry(page).getByRole('alert').innerText(), /结束/)
+  await inspect(page, 'collection-overtaken')
 })

@@ -97,7 +97,8 @@ watch(entry, (shown) => shown?.begin())
         <CollectionHomes :key="c.scope.id" :collection="c" :homes="homes" @changed="refresh" />
       </template>
       <div v-else class="till">
-        <section v-if="c.ended_at && !takesLatePayments" class="card">
+        <!-- A payment that the end has overtaken stays on the screen, with its refusal. -->
+        <section v-if="c.ended_at && !takesLatePayments && !entry?.refused" class="card">
           <h2>{{ fullDay(c.ended_at) }}{{ CODES.collection_status[c.status] }}</h2>
           <p>{{ c.end_reason }}</p>
         </section>

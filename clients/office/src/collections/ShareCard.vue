@@ -41,7 +41,9 @@ const arriving = computed((): number => props.homes.reduce((fen, home) => fen + 
       </span>
       <span v-for="words in listBeside(collection)" :key="words">{{ words }}</span>
       <span v-if="arriving">{{ shortYuan(arriving) }} 元待复核，未计入</span>
-      <span v-if="collection.left_fen !== collection.received_fen">可用 {{ shortYuan(collection.left_fen) }} 元</span>
+      <span v-if="!collection.ended_at && collection.left_fen !== collection.received_fen">
+        可用 {{ shortYuan(collection.left_fen) }} 元
+      </span>
       <span v-if="collection.refund_claim_fen" class="late">待退 {{ shortYuan(collection.refund_claim_fen) }} 元</span>
     </p>
   </section>

@@ -108,7 +108,7 @@ function toggleDating(): void {
   day.value = isDating.value ? dateOf() : ''
 }
 
-defineExpose({ begin, correct })
+defineExpose({ begin, correct, refused })
 </script>
 
 <template>
