@@ -138,5 +138,5 @@ func (y *ordinaryYear) wantOverdueCollection() {
 		y.t.Errorf("the board's workbook says %s of 2号院", got)
 	}
 	// 2,400 + 1,111 of 6,000 + 10,000.
-	y.wantPaper("reports/monthly.pdf", "小区筹资出资率21.94%", "应收16,000元，已收3,511元")
+	y.wantPaper("reports/monthly.pdf", "小区筹资出资率21.94%", "应收16,000元，已收3,512元，多交1元，还差12,489元")
 }
