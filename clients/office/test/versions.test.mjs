@@ -89,7 +89,10 @@ test('a masked field is a conflict only if both have changed it', () => {
     ],
   })
   const masked = listEdits(rows('199****0001', '199****0002'), rows('199****0003', '199****0004'))
-  assert.deepEqual(findMaskedConflicts(rows('', ''), rows('', '19900000005'), masked), [
+  const typed = rows('', '19900000005')
+  assert.deepEqual(findMaskedConflicts(rows('', ''), typed, rows('', ''), masked), [
     { path: ['people', 'b', 'phone'], from: '199****0004', to: '19900000005' },
   ])
+  const shown = rows('', '19900000004') // a field that the form shows is compared as usual
+  assert.deepEqual(findMaskedConflicts(rows('', ''), typed, shown, masked), [])
 })

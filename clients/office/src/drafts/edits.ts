@@ -71,9 +71,10 @@ export function compareEdits(opened: Fields, typed: Fields, latest: Fields): { t
 }
 
 /** Returns the fields that opened empty and were typed into, while a colleague changed their masked stored value. */
-export function findMaskedConflicts(opened: Fields, typed: Fields, masked: Edit[]): Edit[] {
+export function findMaskedConflicts(opened: Fields, typed: Fields, latest: Fields, masked: Edit[]): Edit[] {
+  const opensEmpty = (path: string[]): boolean => valueAt(opened, path) === '' && valueAt(latest, path) === ''
   return masked
-    .filter(({ path }) => valueAt(opened, path) === '' && !isEmpty(valueAt(typed, path)))
+    .filter(({ path }) => opensEmpty(path) && !isEmpty(valueAt(typed, path)))
     .map(({ path, to }) => ({ path, from: to, to: valueAt(typed, path) }))
 }
 

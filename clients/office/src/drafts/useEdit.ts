@@ -144,7 +144,7 @@ export function useEdit<R extends object, F extends object>(
     const { theirs, conflicts } = compareEdits(base, copy(form), fill(latest))
     const others = options.others?.(latest)
     const otherEdits = listEdits(options.others?.(edit.record), others)
-    conflicts.push(...findMaskedConflicts(base, copy(form), otherEdits))
+    conflicts.push(...findMaskedConflicts(base, copy(form), fill(latest), otherEdits))
     const inForm = describeChanges(form, theirs, options)
     const named = [...inForm, ...describeChanges(form, conflicts, options)].map(({ name }) => name)
     const outside = describeChanges(others, otherEdits, options)
