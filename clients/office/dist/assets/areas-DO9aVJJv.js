@@ -1,1 +1,0 @@
-import{A as r,B as n,z as f}from"./index-C7Ff2qbe.js";async function i(){const s=(a,t)=>[{...a,depth:t},...a.children.flatMap(o=>s(o,t+1))];return(await n(f.GET("/api/v1/staff/areas"))).flatMap(a=>s(a,0))}const c=()=>r(()=>n(f.GET("/api/v1/staff/county")));export{i as l,c as u};

@@ -1,1 +1,0 @@
-import{C as e,B as o,z as n}from"./index-C7Ff2qbe.js";const p=e.source,r=a=>a.label||a.name||e.contributor[a.type],f=a=>r(a.contributor),c=(a,s=[])=>s.map(t=>`/api/v1/staff/receipts/${a.id}/files/${t}`),d=(a,s,t)=>o(n.PUT("/api/v1/staff/properties/{id}/maintenance-fund",{params:{path:{id:a}},body:{balance_fen:s,as_of:t}}));export{p as S,c as f,r as n,d as r,f as w};
