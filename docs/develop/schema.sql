@@ -386,6 +386,7 @@ CREATE TABLE collection_homes (
   reason_at DATETIME(3) NULL,
   declined_by VARCHAR(64) NOT NULL DEFAULT ''
 );
+CREATE INDEX collection_homes_changed ON collection_homes (collection_id, reason_at);
 CREATE UNIQUE INDEX collection_homes_home ON collection_homes (collection_id, property_id);
 
 CREATE TABLE collection_outlays (

@@ -42,7 +42,8 @@ var (
 		part{table: "lift_steps", key: "plan_id"})
 	Collection = newKind("collection", "id",
 		part{table: "collections", key: "id", locked: true},
-		part{table: "collection_homes", key: "collection_id", where: "reason <> ''", ignored: []string{"declined_by"}})
+		part{table: "collection_homes", key: "collection_id", where: "reason_at IS NOT NULL",
+			ignored: []string{"declined_by"}})
 )
 
 var surveyDelivery = []string{"reached", "told", "told_at", "ticks", "has_papers"}
