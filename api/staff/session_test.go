@@ -61,7 +61,7 @@ func TestAnOfficersFirstDay(t *testing.T) {
 		change(apitest.Password, apitest.Password).Code(http.StatusUnprocessableEntity, "password_unchanged")
 		change(apitest.Password, "Battery-staple-8").Want(http.StatusNoContent)
 		if got, want := newAreaBodies(h, token),
-			`[{"code":"520523001","name":"鼓场街道","type":"street","children":[]}]`; got != want {
+			`[{"code":"520523001","name":"鼓场街道","type":"street","children":[],"etag":`; !strings.HasPrefix(got, want) {
 			t.Errorf("got %s", got)
 		}
 		h.Do(http.MethodDelete, token, session, nil).Want(http.StatusNoContent)

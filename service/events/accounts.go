@@ -20,7 +20,7 @@ func (s *Services) accountEvents() []endings.Event {
 				estate_findings estate_managements joint_decisions joint_meetings lift_hearings lift_steps mediations
 				motion_events notice_postings objection_steps paper_receipts project_days project_papers project_reports
 				project_steps property_changes resident_bodies roster_dry_runs roster_imports supervision_visits
-				record_corrections survey_tallies call_sessions phone_calls twin_answers roll_answers`,
+				record_corrections survey_tallies call_sessions phone_calls twin_answers roll_answers last_edits`,
 		},
 	}}
 }

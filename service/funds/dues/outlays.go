@@ -163,7 +163,7 @@ func CheckEarmarks(tx *gorm.DB, v *model.Voucher) error {
 	}
 	isDrawnOn := func(b payout.Balance) bool {
 		own := slicex.Filter(before, func(other payout.Balance) bool { return other.CollectionID == b.CollectionID })
-		return b.Free < payout.Balances(own).Of(b.Source).Free
+		return b.Free < own.Of(b.Source).Free
 	}
 	after, err := listEarmarks(tx, v.EstateID, "")
 	if slices.ContainsFunc(after, func(b payout.Balance) bool { return b.Free < 0 && isDrawnOn(b) }) {
