@@ -172,13 +172,7 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
       </p>
       <div class="columns">
         <div v-for="(column, i) in columns" :key="i">
-          <HomesColumn
-            :homes="column"
-            :is-draft="isDraft"
-            :chosen="chosen"
-            @open="open"
-            @refund="refunded = $event"
-          />
+          <HomesColumn :homes="column" :is-draft="isDraft" :chosen="chosen" @open="open" @refund="refunded = $event" />
         </div>
       </div>
     </div>

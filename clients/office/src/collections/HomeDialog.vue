@@ -15,9 +15,7 @@ const isUnanswered = computed(() => home.asked_fen > 0 && home.unpaid_fen === ho
 
 <template>
   <ModalDialog :title="home.label" @close="$emit('close')">
-    <p>
-      {{ homeArea(home.area_m2 ?? null) }}，应出 {{ yuan(home.asked_fen) }} 元，{{ describeReceived(home) }}。
-    </p>
+    <p>{{ homeArea(home.area_m2 ?? null) }}，应出 {{ yuan(home.asked_fen) }} 元，{{ describeReceived(home) }}。</p>
     <p v-if="describeHome(home)">{{ describeHome(home) }}。</p>
     <p v-if="home.said_paid_on">本户{{ fullDay(home.said_paid_on) }}说已交，还没有登记到这笔钱。</p>
     <p v-if="home.decline_noted_at">

@@ -21,8 +21,7 @@ const preview = useQuery(() => {
   return want(api.GET('/api/v1/staff/lift-plans/{id}/settlement-preview', { params }))
 })
 const hint = computed(() => {
-  if (props.account.ended)
-    return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，填 0。'
+  if (props.account.ended) return props.account.ended_words + '。请核实设计费、违约金等未付的账单；没有的，填 0。'
   if (props.account.current?.outdated_because === 'lift_resumed')
     return '方案已恢复办理，请把尚未支付的工程款都计入待付金额。'
   const basis = props.account.current ? '上次结算的待付金额' : '协议造价和补偿'
