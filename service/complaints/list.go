@@ -141,20 +141,17 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 		caller.ID).Scan(&joins).Error; err != nil {
 		return nil, 0, fmt.Errorf("read what a resident joined: %w", err)
 	}
-	if len(joins) == 0 {
+	if !slices.ContainsFunc(rows, func(l ListedCase) bool { return l.ResidentID != caller.ID }) {
 		return rows, total, nil
 	}
 	own, err := findOwnMerged(s.DB.Read(ctx), caller.ID)
 	if err != nil {
 		return nil, 0, err
 	}
+	joined := slicex.ToMap(joins, func(j model.ComplaintJoin) (string, model.ComplaintJoin) { return j.ComplaintID, j })
 	for i := range rows {
-		for j := range joins {
-			if l := &rows[i]; l.ID == joins[j].ComplaintID && l.ResidentID != caller.ID {
-				l.Joins, l.Gist = true, "我也遇到："+l.CategoryName+" "+l.Building
-				l.OwnCaseID = own[l.ID]
-				useNeighbourRating(&l.Complaint, &joins[j])
-			}
+		if l := &rows[i]; l.ResidentID != caller.ID {
+			rows[i] = newNeighbourRow(l, new(joined[l.ID]), own[l.ID])
 		}
 	}
 	return rows, total, nil

@@ -200,13 +200,17 @@ func (d *runningStep) copyAnswer() error {
 	if err != nil {
 		return err
 	}
-	for _, step := range slices.Backward(steps) {
-		if step.Step == complaint.Answer {
-			step.Status = d.c.Status
-			return d.appendStep(d.tx, d.c, &step.ComplaintStep, step.Said)
-		}
+	history, err := readHistory(d.tx, d.chain.handled().ID)
+	if err != nil {
+		return err
 	}
-	return nil
+	answer := findLastStep(history, complaint.Answer)
+	shown := slices.IndexFunc(steps, func(step StepView) bool { return answer != nil && step.ID == answer.ID })
+	if shown < 0 {
+		return nil
+	}
+	answer.Status = d.c.Status
+	return d.appendStep(d.tx, d.c, answer, steps[shown].Said)
 }
 
 func (d *runningStep) leaveHosts() error {

@@ -57,8 +57,7 @@ func (s *Service) readHostSteps(db *gorm.DB, caller model.Caller, chain mergeCha
 	}
 	for _, step := range steps {
 		if slices.Contains(progressSteps, step.Step) && (merge == nil || !step.At.Before(merge.At)) {
-			redactStepForNeighbour(&step)
-			shown = append(shown, step)
+			shown = append(shown, newNeighbourStep(step))
 		}
 	}
 	return shown, nil

@@ -78,50 +78,5 @@ WHERE complaint_id = ? AND resident_id = ?`
 		d.Vault.Encrypt(ratingWords, d.act.Words), d.at, c.ID, d.caller.ID)
 }
 
-// stepsForNeighbours are the case steps whose text is also shown to neighbours who joined the case.
-var stepsForNeighbours = []complaint.Step{complaint.Accept, complaint.Refuse, complaint.Extend,
-	complaint.DecideExtension,
-	complaint.Answer, complaint.Merge}
-
-// privateSteps are the case steps that are hidden entirely from neighbours who joined the case.
+// privateSteps are the case steps that concern only the reporter and the office.
 var privateSteps = []complaint.Step{complaint.Rate, model.StepMessage, model.StepSplit}
-
-// redactStepForNeighbour removes the text and files of a step that is not for a neighbour who joined the case (我也遇到).
-func redactStepForNeighbour(step *StepView) {
-	if !slices.Contains(stepsForNeighbours, step.Step) {
-		step.Said, step.Files = "", []string{}
-		step.Voice = ""
-	}
-}
-
-// openForNeighbour redacts a case for a neighbour who joined it. The building, the category, the steps that are not
-// private, the answer and the neighbour's own rating remain. The reporter's pictures and voice note are removed;
-// decryptCase has left out her identity and text.
-func (s *Service) openForNeighbour(o *CaseView, j *model.ComplaintJoin) (err error) {
-	o.Steps = slices.DeleteFunc(o.Steps, func(step StepView) bool { return slices.Contains(privateSteps, step.Step) })
-	for i := range o.Steps {
-		redactStepForNeighbour(&o.Steps[i])
-	}
-	o.Where = o.Estate + o.Building
-	o.Files = nil
-	o.Allowed = listNeighbourSteps(o.Status, j)
-	o.Joins = true
-	useNeighbourRating(&o.Complaint, j)
-	o.RatingSaid, err = s.Vault.Decrypt(ratingWords, j.RatingWords)
-	return err
-}
-
-// useNeighbourRating prepares case c to be shown to a neighbour who reported the same problem (我也遇到). It replaces the
-// original reporter's rating with the neighbour's rating from j, and clears details such as that reporter's ID and
-// phone number.
-func useNeighbourRating(c *model.Complaint, j *model.ComplaintJoin) {
-	c.ResidentID, c.CategoryBy = "", ""
-	c.LastMessageBy = ""
-	c.SuspectedDanger = model.NoDanger
-	c.ContactPhone = ""
-	c.AboutCommunity = false
-	c.Secret = false
-	c.Unchecked = model.Unchecked{}
-	c.RatedDepartment = ""
-	c.Stars, c.Resolved, c.RatedAt = j.Stars, j.Resolved, j.RatedAt
-}

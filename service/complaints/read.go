@@ -146,35 +146,24 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	}
 	street, _ := r.directory.FindStreet(c.AreaCode)
 	o.Street = street.Name
-	if caller.Kind != model.ResidentSession || c.ResidentID == caller.ID {
-		err = s.addActions(db, caller, &o, r.directory.HasSeveral())
-	} else {
-		err = s.restrictToNeighbour(db, caller, &o)
+	isNeighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID
+	if !isNeighbour {
+		if err := s.addActions(db, caller, &o, r.directory.HasSeveral()); err != nil {
+			return CaseView{}, err
+		}
 	}
-	if err != nil {
+	if o.Numbers, err = listNumbersToCall(db, c.AreaCode, danger, o.AwaitsCheck() && !isNeighbour); err != nil {
 		return CaseView{}, err
 	}
-	if o.Numbers, err = listNumbersToCall(db, c.AreaCode, danger, o.AwaitsCheck()); err != nil {
-		return o, err
-	}
 	if handled := cmp.Or(o.Host, c); caller.Kind == model.ResidentSession && handled.Overdue(s.Now()) {
-		o.Telephone, err = findOfficeTelephone(db, r.directory.Division, handled.AreaCode)
+		if o.Telephone, err = findOfficeTelephone(db, r.directory.Division, handled.AreaCode); err != nil {
+			return CaseView{}, err
+		}
 	}
-	return o, err
-}
-
-// restrictToNeighbour reduces a case's detail view to what a neighbour who joined the case (我也遇到) may see.
-func (s *Service) restrictToNeighbour(db *gorm.DB, caller model.Caller, o *CaseView) error {
-	joined, err := joinOf(db, &o.Complaint, caller, s.Now())
-	if err != nil {
-		return err
+	if isNeighbour {
+		return s.readAsNeighbour(db, caller, &o)
 	}
-	own, err := findOwnMerged(db, caller.ID)
-	if err != nil {
-		return err
-	}
-	o.OwnCaseID = own[o.ID]
-	return s.openForNeighbour(o, joined)
+	return o, nil
 }
 
 // readReport returns a case with its text, files and steps, masked for the reader.
@@ -278,7 +267,7 @@ func (s *Service) FileAbout(ctx context.Context, caller model.Caller, c *model.C
 	}
 	for _, step := range steps {
 		if neighbour {
-			redactStepForNeighbour(&step)
+			step = newNeighbourStep(step)
 		}
 		if slices.Contains(step.Files, fileID) {
 			return FilesOfStep(step.ID), nil

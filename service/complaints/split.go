@@ -73,21 +73,29 @@ func (s *Service) copyReportedFiles(ctx context.Context, caller model.Caller,
 	return owner, copies, nil
 }
 
+// newSplitCase returns a new case with the reporter, secrecy and place of the case first, and the start of its time
+// limit.
+func newSplitCase(first *model.Complaint) *model.Complaint {
+	return &model.Complaint{
+		ID: store.NewID(), SplitFrom: first.ID, Status: complaint.Submitted, Kind: first.Kind, Channel: first.Channel,
+		AreaCode: first.AreaCode, EstateID: first.EstateID, Building: first.Building,
+		Place: first.Place, OutwardPlace: first.OutwardPlace,
+		ResidentID: first.ResidentID, FiledBy: first.FiledBy, VisitHomeID: first.VisitHomeID,
+		ContactName: first.ContactName, ContactPhone: first.ContactPhone,
+		Anonymous: first.Anonymous, Secret: first.Secret, AboutCommunity: first.AboutCommunity,
+		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
+	}
+}
+
 func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, error) {
 	estate, err := d.findEstate()
 	if err != nil {
 		return nil, err
 	}
-	first := d.c
-	c := &model.Complaint{
-		ID: store.NewID(), SplitFrom: first.ID, Status: complaint.Submitted, UpdatedAt: d.at,
-		Words: d.Vault.Encrypt(caseWords, d.act.Words), Kind: first.Kind, Channel: first.Channel,
-		AreaCode: first.AreaCode, EstateID: first.EstateID, Building: first.Building, Place: first.Place,
-		ResidentID: first.ResidentID, FiledBy: first.FiledBy, Anonymous: first.Anonymous,
-		ContactName: first.ContactName, ContactPhone: first.ContactPhone, AboutCommunity: first.AboutCommunity,
-		FiledAt: first.FiledAt, FiledMonth: first.FiledMonth, DueFrom: first.DueFrom, CentreDueAt: first.CentreDueAt,
-		VisitHomeID: first.VisitHomeID, Secret: first.Secret, CategoryCode: categoryCode,
-	}
+	c := newSplitCase(d.c)
+	c.Words = d.Vault.Encrypt(caseWords, d.act.Words)
+	c.CategoryCode = categoryCode
+	c.UpdatedAt = d.at
 	if err := d.r.followCategory(c, estate); err != nil {
 		return nil, err
 	}
