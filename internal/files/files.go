@@ -15,6 +15,7 @@ import (
 	"github.com/emmansun/gmsm/sm3"
 	"gorm.io/gorm"
 
+	"gongdi/internal/cache"
 	"gongdi/internal/capacity"
 	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
@@ -32,7 +33,8 @@ type Service struct {
 	// ImageQueue limits how many uploads and thumbnails are processed at once, and thereby the memory used.
 	ImageQueue *capacity.Queue
 
-	unsplit unsplitFiles
+	unsplit  unsplitFiles
+	refusals cache.Cache[string, string] // the results of FindRefusal, by file id
 }
 
 const content vault.Field = "file.content"

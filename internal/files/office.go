@@ -58,11 +58,14 @@ var (
 	activeField = regexp.MustCompile(`(?im)^[\s"]*(DDE|DDEAUTO|INCLUDETEXT|LINK)\b`)
 )
 
-// cleanAttachment is like cleanContent, but also accepts .docx and .xlsx files without active content such as macros.
+// cleanAttachment is like cleanContent, but also accepts .docx and .xlsx files without active content such as macros,
+// and without residents' ID numbers.
 func cleanAttachment(ctx context.Context, content []byte) (mediaType string, kept []byte, err error) {
 	if len(content) <= MaxUploadSize && bytes.HasPrefix(content, []byte(zipMarker)) {
-		mediaType, err = checkOffice(content)
-		return mediaType, content, err
+		if mediaType, err = checkOffice(content); err != nil {
+			return "", nil, err
+		}
+		return mediaType, content, refuseIDNumbers(ctx, content)
 	}
 	if mediaType, kept, err = cleanContent(ctx, content); errors.Is(err, ErrUnsupported) {
 		err = errOfficeType

@@ -33,22 +33,13 @@ func openXLSX(src io.ReaderAt, size int64) ([]table, error) {
 	if err != nil {
 		return nil, ErrUnreadable
 	}
-	if len(archive.File) > maxParts {
-		return nil, ErrTooLarge
-	}
-	x := &xlsx{parts: map[string]*zip.File{}, runs: map[int]runFonts{}, allowed: allowExpansion(int(size))}
-	for _, part := range archive.File {
-		x.parts[strings.ToLower(strings.ReplaceAll(part.Name, `\`, "/"))] = part
-	}
-	main := "xl/workbook.xml"
-	roots, err := x.readLinks("")
+	x, err := newXLSX(archive, size)
 	if err != nil {
 		return nil, err
 	}
-	for _, l := range roots {
-		if l.kind == "officeDocument" {
-			main = l.target
-		}
+	main, err := x.findMainPart()
+	if err != nil {
+		return nil, err
 	}
 	if x.parts[strings.ToLower(main)] == nil && x.parts["xl/_rels/workbook.xml.rels"] == nil ||
 		strings.HasPrefix(main, "word/") || strings.HasPrefix(main, "ppt/") || strings.HasSuffix(main, ".bin") {
@@ -68,6 +59,28 @@ func openXLSX(src io.ReaderAt, size int64) ([]table, error) {
 		return nil, err
 	}
 	return tables, nil
+}
+
+func newXLSX(archive *zip.Reader, size int64) (*xlsx, error) {
+	if len(archive.File) > maxParts {
+		return nil, ErrTooLarge
+	}
+	x := &xlsx{parts: map[string]*zip.File{}, runs: map[int]runFonts{}, allowed: allowExpansion(int(size))}
+	for _, part := range archive.File {
+		x.parts[strings.ToLower(strings.ReplaceAll(part.Name, `\`, "/"))] = part
+	}
+	return x, nil
+}
+
+func (x *xlsx) findMainPart() (string, error) {
+	main := "xl/workbook.xml"
+	roots, err := x.readLinks("")
+	for _, l := range roots {
+		if l.kind == "officeDocument" {
+			main = l.target
+		}
+	}
+	return main, err
 }
 
 // readShared reads the texts and styles that the sheets refer to.
