@@ -209,3 +209,44 @@ test('plain text has private codes without their fonts', () => {
   assert.equal(text, '☑屋面防水 ☐加装电梯\n● 储水 R£')
   assert.deepEqual(notes, ['勾、方框等符号是推测的，请和原文核对。'])
 })
+
+const spaces = (count) => `<span style='mso-spacerun:yes'>${'&nbsp;'.repeat(count - 1)} </span>`
+
+check({
+  "a link's address follows its words": [
+    `<p>请到<a href="https://example.invalid/报名?a=1,2"><span>报名页</span></a>填写，或<a
+    href="mailto:jw@example.invalid?subject=x">来信</a>。</p>`,
+    ['请到报名页（https://example.invalid/%E6%8A%A5%E5%90%8D?a=1%2C2）填写，或来信（jw@example.invalid）。'],
+    /链接的地址/,
+  ],
+  'an address is not written twice, and a place in the document is none': [
+    `<p><a href="http://www.example.invalid/">www.example.invalid</a><a href="#_Toc1">，见下</a><a
+    href="tel:12345">12345</a></p>`,
+    ['www.example.invalid，见下12345'],
+  ],
+  'a link that no resident can open is told of': [
+    '<p><a href="file:///C:/名单.xlsx">附件</a></p>',
+    ['附件'],
+    /不是完整的网址/,
+  ],
+  'underlined spaces are blanks, however they are underlined': [
+    `<style>.font5{text-decoration:underline}</style><p>房号：<u><span>${spaces(4)}</span></u>姓名：<span
+    style="text-decoration:underline">　　　</span>电话：<font class=font5>${spaces(40)}</font></p>
+    <p>签名：<span style='mso-tab-count:1 lined'>&nbsp;&nbsp;&nbsp; </span>每户<u>${spaces(2)}300${spaces(2)}</u>元</p>`,
+    ['房号：____姓名：______电话：' + '_'.repeat(20), '签名：____每户__300__元'],
+  ],
+  'underlined words and empty paragraphs have no blanks': [
+    '<p><u>10月1日\n    8 时</u>停水</p><p><u><span><o:p>&nbsp;</o:p></span></u></p>',
+    ['10月1日 8 时停水'],
+  ],
+  'a ruled cell after a label, a ruled span and a field are blanks': [
+    `<table><tr><td>姓名<td style='border:none;border-bottom:solid 1pt'><p>&nbsp;</p></table>
+    <p>房号<span style="display:inline-block;width:6em;border-bottom:1px solid"></span>电话<input></p>`,
+    ['|姓名|________|', '房号________电话________'],
+  ],
+  'room for writing stays without a line, and other spaces merge': [
+    `<p>同意（${spaces(4)}）</p><p>姓名：${spaces(6)}电话：</p><p>2026年${spaces(4)}月${spaces(4)}日</p>
+    <p>时间：${spaces(4)}10月1日</p>`,
+    ['同意（　　）', '姓名：　　　电话：', '2026年　　月　　日', '时间： 10月1日'],
+  ],
+})

@@ -1,6 +1,8 @@
 // Reads the clipboard of Word, WPS, Excel, a web page or a chat into the stored format.
 import type { Block } from '../../../../resident/src/words/markdown'
+import { drawBlanks, keepWritingRoom } from './pastedBlanks'
 import { NOTES, removeStrokes, removeUnseen } from './pastedHidden'
+import { writeOutLinks } from './pastedLinks'
 import { replaceScripts } from './pastedScripts'
 import { isListMarker, isOverflowing, readClasses, readStyle, type Page } from './pastedStyles'
 import { readSigns, replaceSigns } from './pastedSymbols'
@@ -55,7 +57,9 @@ function readBlocks(root: Element, format: Format, page: Page): Block[] {
   let lightWords = ''
 
   function endLine(keepsEmpty = false): void {
-    const line = words.replace(/[ \u00a0]+/g, ' ').replace(/^[^\S\t]+|[^\S\t]+$/g, '')
+    const line = keepWritingRoom(words)
+      .replace(/[ \u00a0]+/g, ' ')
+      .replace(/^[^\S\t]+|[^\S\t]+$/g, '')
     const isBold = /\p{L}/u.test(line) && !/[\p{L}\p{N}]/u.test(lightWords.replace(LIST_NUMBER, ''))
     if (line || keepsEmpty || words.includes('\u00a0')) blocks.push(newLine(line, isBold ? 1 : 0))
     words = ''
@@ -171,6 +175,8 @@ function readPage(html: string): { blocks: Block[]; page: Page; scripts: number 
   replaceSigns(parsed.body, '', page)
   const scripts = replaceScripts(parsed.body, page)
   markLists(parsed.body, page)
+  drawBlanks(parsed.body, page)
+  writeOutLinks(parsed.body, page)
   return { blocks: readBlocks(parsed.body, { isBold: false, keepsLines: false }, page), page, scripts }
 }
 
