@@ -1,6 +1,7 @@
 package model
 
 import (
+	"slices"
 	"strings"
 	"time"
 
@@ -48,6 +49,9 @@ type Notice struct {
 	PublishedBy     string
 	CreatedAt       time.Time
 	UpdatedAt       time.Time
+
+	ListedPhones PhoneList // the mobile numbers in its texts that the register had when they were written
+	AgreedPhones PhoneList // the mobile numbers in its text whose holders agree that residents read them
 }
 
 // NoticeKind is the type of a notice.
@@ -149,6 +153,17 @@ func NewFileList(ids ...string) FileList { return FileList(strings.Join(ids, " "
 // IDs returns the file IDs in the list.
 func (l FileList) IDs() []string { return append([]string{}, strings.Fields(string(l))...) }
 
+// PhoneList is a sorted, space-separated set of phone numbers.
+type PhoneList string
+
+// NewPhoneList joins phone numbers into a PhoneList.
+func NewPhoneList(numbers []string) PhoneList {
+	return PhoneList(strings.Join(slices.Compact(slices.Sorted(slices.Values(numbers))), " "))
+}
+
+// Numbers returns the phone numbers in the list.
+func (l PhoneList) Numbers() []string { return strings.Fields(string(l)) }
+
 // Posting records that a printed notice was posted on site (张贴), with photos as proof.
 type Posting struct {
 	ID       string `gorm:"primaryKey"`
@@ -175,6 +190,8 @@ type NoticeRevision struct {
 	At         time.Time
 
 	HappensFrom, HappensUntil *time.Time // if HappensFrom is nil, the notice's times stay unchanged
+
+	AgreedPhones PhoneList
 }
 
 // NoticeVersion is one published version of a notice.

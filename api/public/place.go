@@ -8,7 +8,6 @@ import (
 	"gongdi/api/body/votebody"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/registry"
 	"gongdi/service/system"
@@ -102,7 +101,6 @@ func (h *handlers) addRunning(ctx context.Context, at *registry.Place, body *cod
 		return err
 	}
 	for _, n := range running {
-		n.Title = roster.MaskNumbersIn(n.Title)
 		if n.Kind == model.OutageNotice {
 			body.Outages = append(body.Outages, outage{ID: n.ID, Title: n.Title, From: n.HappensFrom, Until: n.HappeningEnd()})
 			continue
@@ -144,7 +142,6 @@ func (h *handlers) showNotice(ctx context.Context, in *api.IDPath) (*api.Body[no
 	if err != nil {
 		return nil, err
 	}
-	n = n.Masked()
 	title, err := h.Voting.MarkNoticeTitle(ctx, n)
 	if err != nil {
 		return nil, err

@@ -252,6 +252,7 @@ tasks:
         summary: 查看公告和我提过的意见
       - id: get-notices-id-files-file_id
         summary: 下载公告的附件
+        errors: [file_withheld, notice_not_published]
       - id: post-notices-id-read
         summary: 记录本户已读
       - id: post-notices-id-confirm

@@ -7,7 +7,6 @@ import (
 
 	"gongdi/internal/slicex"
 	"gongdi/model"
-	"gongdi/model/rule/roster"
 )
 
 const mostCurrentNotices = 200
@@ -89,11 +88,11 @@ func (h *handlers) addPostedNotices(ctx context.Context, r homeReader, body *hom
 }
 
 func newCurrentNotice(n model.Notice) currentNotice {
-	return currentNotice{ID: n.ID, Title: roster.MaskNumbersIn(n.Title), Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
+	return currentNotice{ID: n.ID, Title: n.Title, Issuer: n.Issuer, PublishedAt: *n.PublishedAt,
 		From: n.HappensFrom, Until: n.HappeningEnd()}
 }
 
 func newNoticeTask(n *model.Notice) taskBody {
-	return taskBody{Type: "notice", ID: n.ID, Do: "read", Title: roster.MaskNumbersIn(n.Title), Urgent: n.Urgent,
+	return taskBody{Type: "notice", ID: n.ID, Do: "read", Title: n.Title, Urgent: n.Urgent,
 		EndsAt: findEndOfDay(n.EndsOn)}
 }

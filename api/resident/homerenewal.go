@@ -81,7 +81,7 @@ func (h *handlers) addDisruptions(ctx context.Context, r homeReader, body *homeB
 	endOfTomorrow := quantity.DateOf(h.Notices.Now()).AddDays(2).Start()
 	all, err := h.Notices.Disruptions(ctx, r.Audiences, endOfTomorrow)
 	for i := range all {
-		n := all[i].Masked()
+		n := &all[i]
 		body.Disruptions = append(body.Disruptions, disruptionBody{
 			NoticeID: n.ID, Kind: n.Kind, Title: n.Title, From: *n.HappensFrom, Until: n.HappeningEnd(),
 			Audience: noticebody.AudienceBody{Type: n.AudienceType, ID: n.AudienceID, Label: n.AudienceLabel},

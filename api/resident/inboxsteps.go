@@ -92,7 +92,15 @@ func (h *handlers) listInbox(ctx context.Context, in *struct{ api.Page }) (*api.
 	}
 	inbox.Body.Unread = home.Unread
 	for i := range inbox.Body.Items {
-		applyDuty(&inbox.Body.Items[i], home.Next)
+		m := &inbox.Body.Items[i]
+		applyDuty(m, home.Next)
+		if messages.BaseKind(m.Kind) != "notice" {
+			continue
+		}
+		// The register may have gained a number since the message was sent.
+		if m.Text, err = h.Notices.MaskQuote(ctx, m.About.ID, m.Text); err != nil {
+			return nil, err
+		}
 	}
 	if !home.hasSeveralEstates() {
 		return inbox, nil

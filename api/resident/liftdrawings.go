@@ -42,6 +42,9 @@ func (h *handlers) checkDrawingIsPublicised(ctx context.Context, caller model.Ca
 		return err
 	}
 	for _, p := range publicities {
+		if p.Stage == model.NoticeWithdrawn {
+			continue
+		}
 		version, err := h.Lifts.FindPublicisedVersion(ctx, p.Notice)
 		if err != nil || version != nil && slices.Contains(version.Terms.DrawingIDs, fileID) {
 			return err

@@ -18,8 +18,11 @@ type publicisedLift struct {
 }
 
 // readPublicisedLift returns the drawings and the caller's right to object for the lift plan that a notice publicises,
-// or nil if it publicises none.
+// or nil if it publicises none or is withdrawn.
 func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*publicisedLift, error) {
+	if n.Stage == model.NoticeWithdrawn {
+		return nil, nil //nolint:nilnil // it shows no drawings
+	}
 	version, err := h.Lifts.FindPublicisedVersion(ctx, n)
 	if version == nil {
 		return nil, err
@@ -45,9 +48,14 @@ func (h *handlers) readPublicisedLift(ctx context.Context, n *model.Notice) (*pu
 func (h *handlers) listObjectable(ctx context.Context, planID string) (bodies []noticebody.NoticeBody, _ error) {
 	all, err := h.Notices.ListLiftPublicities(ctx, api.Caller(ctx).ID, planID)
 	for _, p := range all {
-		if p.MayObject {
-			bodies = append(bodies, noticebody.Notice(p.Masked(), h.Notices.Now()))
+		if !p.MayObject {
+			continue
 		}
+		shown, err := h.Notices.Mask(ctx, p.Notice)
+		if err != nil {
+			return nil, err
+		}
+		bodies = append(bodies, noticebody.Notice(shown, h.Notices.Now()))
 	}
 	return bodies, err
 }

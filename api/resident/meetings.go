@@ -23,8 +23,16 @@ func (h *handlers) listMeetings(ctx context.Context,
 	in *struct{ api.Page }) (*api.Body[api.List[noticebody.MeetingBody]], error) {
 	rows, total, err := h.Notices.MeetingsForResident(ctx, api.Caller(ctx),
 		notices.Listing{Offset: in.Offset(), Limit: in.PageSize})
-	return api.ConvertPage(rows, total, err,
-		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(m.Masked(), h.Notices.Now()) })
+	if err != nil {
+		return nil, err
+	}
+	for i := range rows {
+		if err := h.Notices.MaskMeeting(ctx, &rows[i]); err != nil {
+			return nil, err
+		}
+	}
+	return api.Answer(api.ListOf(rows, total,
+		func(m model.Meeting) noticebody.MeetingBody { return noticebody.Meeting(&m, h.Notices.Now()) })), nil
 }
 
 type shownMeeting struct {
@@ -34,8 +42,11 @@ type shownMeeting struct {
 }
 
 func (h *handlers) shownMeeting(ctx context.Context, m *model.Meeting) (*api.Body[shownMeeting], error) {
-	body := shownMeeting{MeetingBody: noticebody.Meeting(m.Masked(), h.Notices.Now())}
-	var err error
+	err := h.Notices.MaskMeeting(ctx, m)
+	if err != nil {
+		return nil, err
+	}
+	body := shownMeeting{MeetingBody: noticebody.Meeting(m, h.Notices.Now())}
 	if body.Came, err = h.Notices.AttendanceCount(ctx, m.ID); err != nil {
 		return nil, err
 	}

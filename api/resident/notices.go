@@ -23,7 +23,7 @@ func (h *handlers) registerNotices(a *api.API) {
 	api.Handle(a, getRoute("/notices", tag, "notices for one's own homes"), h.listNotices)
 	api.HandleOn(a, seen(getRoute("/notices/{id}", tag,
 		"a notice, with the caller's objections and suggestions")), h.showNotice)
-	api.Handle(a, seen(getRoute("/notices/{id}/files/{file_id}", tag, "an attachment")), h.noticeFile)
+	api.HandleOn(a, seen(getRoute("/notices/{id}/files/{file_id}", tag, "an attachment")), h.noticeFile)
 	api.Handle(a, seen(postRoute("/notices/{id}/read", tag, "record that the household has read a notice")), h.readNotice)
 	api.Handle(a, seen(postRoute("/notices/{id}/confirm", tag, "confirm that the household knows of a notice")),
 		h.confirmNotice)
@@ -57,12 +57,12 @@ func (h *handlers) listNotices(ctx context.Context, in *struct {
 		return nil, err
 	}
 	return api.Answer(api.ListOf(rows, total,
-		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(n.Masked(), h.Notices.Now()) })), nil
+		func(n model.Notice) noticebody.NoticeBody { return noticebody.Notice(&n, h.Notices.Now()) })), nil
 }
 
 type shownNotice struct {
 	noticebody.NoticeBody
-	Versions    []noticebody.VersionBody    `json:"versions"`
+	Versions    []noticebody.VersionBody    `json:"versions" doc:"empty for a withdrawn notice, which also has no body, html or files"`
 	Households  int64                       `json:"households_read" doc:"the number of households that have read the current version of the notice"`
 	Objections  []noticebody.ObjectionBody  `json:"my_objections"`
 	Suggestions []noticebody.SuggestionBody `json:"suggestions" doc:"the caller's own suggestions, and other residents' suggestions that are answered and have passed moderation"`
@@ -78,15 +78,11 @@ type shownNotice struct {
 
 func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.Body[shownNotice], error) {
 	caller := api.Caller(ctx)
-	n = n.Masked()
-	body := shownNotice{NoticeBody: noticebody.Notice(n, h.Notices.Now())}
-	versions, err := h.Notices.Versions(ctx, in.ID)
+	n, versions, err := h.Notices.MaskWithVersions(ctx, n)
 	if err != nil {
 		return nil, err
 	}
-	for i := range versions {
-		versions[i] = *versions[i].Masked()
-	}
+	body := shownNotice{NoticeBody: noticebody.Notice(n, h.Notices.Now())}
 	body.Versions = noticebody.Versions(versions)
 	if body.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
 		return nil, err
@@ -123,8 +119,14 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPa
 	return api.Answer(body), nil
 }
 
-func (h *handlers) noticeFile(ctx context.Context, in *api.FilePath) (*api.File, error) {
-	return in.Show(ctx, h.Files, notices.FilesOf(in.ID), in.FileID)
+func (h *handlers) noticeFile(ctx context.Context, n *model.Notice, in *api.FilePath) (*api.File, error) {
+	if n.Stage == model.NoticeWithdrawn {
+		return nil, notices.ErrNotPublished.WithDetail("这份通知已经撤回，附件看不了了")
+	}
+	if in.Size != "" {
+		return in.Show(ctx, h.Files, notices.FilesOf(in.ID), in.FileID)
+	}
+	return api.ShowFile(h.Files.PublicContent(ctx, notices.FilesOf(in.ID), in.FileID))
 }
 
 type seenNotice struct {

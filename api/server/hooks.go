@@ -34,7 +34,7 @@ import (
 // setHooks sets every hook, by which a service calls another that it cannot import. All services must exist by then.
 func (s *Server) setHooks() {
 	s.Calendar.Hooks = calendar.Hooks{Changed: []calendar.Recompute{s.Notices.Recompute, s.Complaints.Recompute}}
-	s.Codes.Hooks = doorcode.Hooks{Telephone: s.Identity.TelephoneOf}
+	s.Codes.Hooks = doorcode.Hooks{Telephone: s.Identity.TelephoneOf, MaskQuote: s.Notices.MaskQuote}
 	s.Collections.Hooks = collection.Hooks{ReadConsent: s.Projects.ReadSchemeConsent}
 	s.Complaints.Hooks = complaints.Hooks{DangerReported: s.Surveys.FollowReport}
 	s.Endings.Hooks = endings.Hooks{

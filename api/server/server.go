@@ -246,7 +246,7 @@ func (s *Server) addNotices(o Options) error {
 	s.PushReceiver = &wechat.PushReceiver{AppID: o.Settings.Wechat.AppID, Token: o.Settings.Wechat.Token,
 		AESKey: o.Settings.Wechat.AESKey, Now: o.Now}
 	s.Notices = &notices.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Safety: s.Safety, Clock: o.Now,
-		AnswerDays: o.Settings.ObjectionDays}
+		Files: s.Files, AnswerDays: o.Settings.ObjectionDays}
 	s.Voting.Notices = s.Notices
 	for _, kind := range o.Settings.NoticeReview {
 		known, there := model.NoticeKinds[kind]
@@ -302,7 +302,8 @@ func (s *Server) addReporting(o Options) {
 	s.Reporting.RegisterExport(s.Jobs)
 	s.AuditTrail = &reporting.AuditTrail{DB: o.DB, Log: s.Audit, Identity: s.Identity, Verbs: auditVerbs()}
 	s.Privacy = &privacy.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Endings: s.Endings, Clock: o.Now,
-		Words: labelsByList(), Waiting: s.Waiting, Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
+		Words: labelsByList(), Waiting: s.Waiting, Notices: s.Notices,
+		Retention: time.Duration(o.Settings.RetentionDays) * 24 * time.Hour}
 }
 
 func (s *Server) addDoubts(o Options) {

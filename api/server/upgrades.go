@@ -49,6 +49,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 27, Name: "update the homes of running consent surveys", Run: s.Surveys.BackfillBases},
 		{Number: 28, Name: "name the scrutineers of running votes", Run: s.Voting.Authority.BackfillScrutineerNames},
 		{Number: 29, Name: "rank the answers of tenants in running polls", Run: s.Doubts.BackfillReranks},
+		{Number: 30, Name: "find owners' mobile numbers in notices", Run: s.Notices.BackfillPhones, Background: true},
 	}}
 }
 

@@ -1546,7 +1546,8 @@ CREATE TABLE notice_revisions (
   at DATETIME(3) NOT NULL,
   reference VARCHAR(50) NOT NULL DEFAULT '',
   happens_from DATETIME(3) NULL,
-  happens_until DATETIME(3) NULL
+  happens_until DATETIME(3) NULL,
+  agreed_phones TEXT NULL
 );
 
 CREATE TABLE notice_versions (
@@ -1605,7 +1606,9 @@ CREATE TABLE notices (
   lock_version INT NOT NULL DEFAULT 0,
   reference VARCHAR(50) NOT NULL DEFAULT '',
   issuer VARCHAR(120) NOT NULL DEFAULT '',
-  buildings VARCHAR(2700) NOT NULL DEFAULT ''
+  buildings VARCHAR(2700) NOT NULL DEFAULT '',
+  listed_phones MEDIUMTEXT NULL,
+  agreed_phones TEXT NULL
 );
 CREATE INDEX notices_about ON notices (about_type, about_id);
 CREATE INDEX notices_area ON notices (area_code, created_at);

@@ -48,6 +48,8 @@ type Service struct {
 type Hooks struct {
 	// Telephone returns the number that residents of an area can call, or "" if none is set.
 	Telephone func(ctx context.Context, areaCode string) (string, error)
+	// MaskQuote masks a text that quotes a notice like the notice itself.
+	MaskQuote func(ctx context.Context, noticeID, text string) (string, error)
 }
 
 // target is the object that a QR code opens, such as a motion or notice. A code's scene value (场景值) normally contains
@@ -56,6 +58,7 @@ type Hooks struct {
 type target struct {
 	AreaCode, Label, Scene string
 	ID                     string // set where the scene value does not contain the ID
+	NoticeID               string // the notice that the label quotes
 	BallotBox              string // the location of a motion's ballot box
 	MotionKind             model.MotionKind
 	PublicityDays          int        // for a notice; objections are accepted only during a publicity period (公示)
@@ -72,8 +75,8 @@ FROM buildings b JOIN estates e ON e.id = b.estate_id WHERE b.id = ?`},
 	"unit": {"u", `SELECT e.area_code, CONCAT(e.name, b.label, u.label) AS label, 'unit' AS place_type, u.id AS place_id
 FROM units u JOIN buildings b ON b.id = u.building_id
 JOIN estates e ON e.id = u.estate_id WHERE u.id = ?`},
-	"meeting": {"s", `SELECT area_code, CONCAT(title, '（签到码 ', code, '）') AS label, code AS scene FROM meetings
-WHERE id = ? AND cancelled_at IS NULL`},
+	"meeting": {"s", `SELECT area_code, CONCAT(title, '（签到码 ', code, '）') AS label, code AS scene, notice_id
+FROM meetings WHERE id = ? AND cancelled_at IS NULL`},
 	"motion": {"m", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id, ballot_box,
 kind AS motion_kind FROM motions WHERE id = ? AND stage <> 'draft'`},
 	"participation": {"p", `SELECT area_code, title AS label, scope_type AS place_type, scope_id AS place_id
@@ -81,13 +84,13 @@ FROM motions WHERE id = ? AND stage = 'sealed' AND door_list`},
 	"survey": {"q", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
 audience_id AS place_id FROM surveys WHERE id = ? AND stage = 'published'`},
 	"notice": {"n", `SELECT area_code, title AS label, published_at AS since, audience_type AS place_type,
-audience_id AS place_id, publicity_days FROM notices WHERE id = ? AND stage = 'published'`},
+audience_id AS place_id, publicity_days, id AS notice_id FROM notices WHERE id = ? AND stage = 'published'`},
 }
 
 // meetingByScene selects the meeting that a scanned QR code refers to. The code's scene value (场景值) is either the
 // meeting's sign-in code or its ID. Anyone may run this lookup, so it selects only the meeting's title as its label.
 // The label on a printed card also shows the sign-in code.
-const meetingByScene = `SELECT m.id, m.area_code, m.title AS label, m.audience_type AS place_type,
+const meetingByScene = `SELECT m.id, m.notice_id, m.area_code, m.title AS label, m.audience_type AS place_type,
 m.audience_id AS place_id FROM (SELECT ? AS scene) s
 JOIN meetings m ON (m.code = s.scene OR m.id = s.scene) WHERE m.cancelled_at IS NULL`
 
@@ -162,7 +165,10 @@ func (s *Service) lookUpTarget(ctx context.Context, query, id string) (t target,
 		return t, fmt.Errorf("find what a code leads to: %w", store.NotFound(err))
 	}
 	t.Label = roster.MaskNumbersIn(t.Label)
-	return t, nil
+	if t.NoticeID != "" {
+		t.Label, err = s.MaskQuote(ctx, t.NoticeID, t.Label)
+	}
+	return t, err
 }
 
 func (t target) paperName() string {

@@ -22,6 +22,8 @@ type Warning struct {
 	// Only DeadlineDiffers sets these: the text's words, and the days of publicity that agree with them, if any do.
 	Quote string
 	Days  int
+
+	Phones []string // Only OwnerPhone sets it: the numbers, whether or not their holders agree.
 }
 
 var (
@@ -49,7 +51,7 @@ func refuseBlanks(title, body string) error {
 func CheckText(title, body string) ([]Warning, error) {
 	var out []Warning
 	if text := title + "\n" + body; roster.MaskNumbersIn(text) != text {
-		out = append(out, Warning{Code: "id_number", Message: "文中有完整的身份证号码，请删去。居民的手机和张贴的打印件上会遮住号码，附件和图片里的不会"})
+		out = append(out, Warning{Code: "id_number", Message: "文中有完整的身份证号码，请删去。居民的手机和张贴的打印件上会遮住号码，图片和 PDF 里的不会"})
 	}
 	missing, err := document.MissingWarning("标题或正文", title+body)
 	if err != nil {

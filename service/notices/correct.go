@@ -118,7 +118,8 @@ func (s *Service) correctCall(tx *gorm.DB, caller model.Caller, before, m *model
 	}
 	r, err := findRevision(tx, n.ID) // Build on any edit that awaits review, so that it is not lost.
 	if errors.Is(err, ErrNothingToReview) {
-		r = &model.NoticeRevision{NoticeID: n.ID, Title: n.Title, Reference: n.Reference, Body: n.Body, Files: n.Files}
+		r = &model.NoticeRevision{NoticeID: n.ID, Title: n.Title, Reference: n.Reference, Body: n.Body, Files: n.Files,
+			AgreedPhones: n.AgreedPhones}
 	} else if err != nil {
 		return err
 	}

@@ -175,7 +175,11 @@ func (s *Service) notifyOfNewAnswer(tx *gorm.DB, n *model.Notice, kind, resident
 	if residentID == "" {
 		return nil
 	}
+	title, err := s.maskText(tx, n, n.Title)
+	if err != nil {
+		return err
+	}
 	const headline = "给您的答复改了，请再看一遍"
 	return messages.Send(tx, []string{residentID}, messages.Notification{Kind: kind, AboutType: "notice", AboutID: n.ID,
-		PushText: headline, Text: headline + "\n" + n.Title + detail}, s.Now())
+		PushText: headline, Text: headline + "\n" + title + detail}, s.Now())
 }

@@ -18,12 +18,11 @@ AND kind IN ('outage', 'works') AND happens_from < ?
 AND (happens_until > ? OR happens_until IS NULL AND happens_from >= ?) ORDER BY happens_from, id`
 
 // Disruptions lists the notices of utility outages and construction works that are addressed to the given audiences,
-// the earliest first. It includes those that have not ended and that begin before the given time.
+// masked, the earliest first. It includes those that have not ended and that begin before the given time.
 func (s *Service) Disruptions(ctx context.Context, audiences []string, before time.Time) ([]model.Notice, error) {
 	db, now := s.DB.Read(ctx), s.Now()
 	today := quantity.DateOf(now).Start().UTC()
-	return store.All[model.Notice](db, "outages and works", disruptionsForHomes, audiences, audiences, now, before.UTC(),
-		now, today)
+	return s.listMasked(db, "outages and works", disruptionsForHomes, audiences, audiences, now, before.UTC(), now, today)
 }
 
 const latestAnnouncement = `SELECT * FROM notices WHERE about_type = ? AND about_id = ? AND kind = 'announcement'

@@ -47,7 +47,8 @@ func TestAnOutageSaysItsTimeOnceAndInvitesNoObjections(t *testing.T) {
 
 func TestWithoutPhonesOnlyAPublicityInvitesObjections(t *testing.T) {
 	each(t, func(t *testing.T, c *committee) {
-		codes := &doorcode.Service{DB: c.DB, OnPaper: true, Hooks: doorcode.Hooks{Telephone: noTelephone}}
+		codes := &doorcode.Service{DB: c.DB, OnPaper: true,
+			Hooks: doorcode.Hooks{Telephone: noTelephone, MaskQuote: c.MaskQuote}}
 		for kind, days := range map[model.NoticeKind]int{model.Publicity: 7, model.OutageNotice: 0, model.Announcement: 0} {
 			text, err := c.DoorText(t.Context(), c.shown(func(d *notices.Draft) {
 				d.Kind = kind

@@ -3,6 +3,8 @@ package notices
 import (
 	"context"
 
+	"gorm.io/gorm"
+
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/support/access"
@@ -31,6 +33,10 @@ func (s *Service) listNotices(ctx context.Context, from string, args []any, orde
 
 // Versions returns all versions of a notice's text, the earliest first.
 func (s *Service) Versions(ctx context.Context, id string) ([]model.NoticeVersion, error) {
-	return store.All[model.NoticeVersion](s.DB.Read(ctx), "the versions of notice "+id,
+	return listVersions(s.DB.Read(ctx), id)
+}
+
+func listVersions(db *gorm.DB, id string) ([]model.NoticeVersion, error) {
+	return store.All[model.NoticeVersion](db, "the versions of notice "+id,
 		"SELECT * FROM notice_versions WHERE notice_id = ? ORDER BY version", id)
 }

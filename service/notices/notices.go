@@ -8,6 +8,7 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/files"
 	"gongdi/internal/store"
 	"gongdi/internal/vault"
 	"gongdi/model"
@@ -21,6 +22,7 @@ type Service struct {
 	DB    *store.DB
 	Vault *vault.Vault
 	Audit *audit.Log
+	Files *files.Service
 	store.Clock
 	// Safety moderates residents' texts (内容审核) before other residents see them.
 	Safety *safety.Service

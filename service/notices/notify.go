@@ -28,6 +28,10 @@ func (s *Service) notifyAudience(tx *gorm.DB, n *model.Notice, text string, from
 	if err := dropBroadcasts(tx, n.ID); err != nil {
 		return err
 	}
+	text, err := s.maskText(tx, n, text) // Cutting the text first could leave most of a number readable.
+	if err != nil {
+		return err
+	}
 	b := model.Broadcast{ID: store.NewID(), NoticeID: n.ID, Text: store.FitColumn(text, 200), MadeAt: from}
 	return store.Create(tx, "leave word of notice "+n.ID, &b)
 }
@@ -83,6 +87,9 @@ func (s *Service) deliverSome(ctx context.Context, id string) (more bool, err er
 		}
 		n, err := readNotice(tx, noticeByID, b.NoticeID)
 		if err != nil {
+			return err
+		}
+		if n.Title, err = s.maskText(tx, n, n.Title); err != nil {
 			return err
 		}
 		var residents []string

@@ -67,8 +67,12 @@ func (s *Service) MoveObjection(ctx context.Context, caller model.Caller, n *mod
 			return err
 		}
 		if o.ResidentID != "" {
+			title, err := s.maskText(tx, n, n.Title)
+			if err != nil {
+				return err
+			}
 			notification := messages.Notification{Kind: "objection", AboutType: "notice", AboutID: n.ID, Text: "您提的意见有答复了：" +
-				ObjectionWords[to] + "\n" + n.Title + "：" + words, PushText: "您提的意见有答复了"}
+				ObjectionWords[to] + "\n" + title + "：" + words, PushText: "您提的意见有答复了"}
 			if err := messages.Send(tx, []string{o.ResidentID}, notification, s.Now()); err != nil {
 				return err
 			}

@@ -7,7 +7,6 @@ import (
 
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 )
 
 // OwnObjection is an objection (异议) as shown in a resident's list of their own reports.
@@ -39,7 +38,9 @@ func (s *Service) ListOwnObjections(ctx context.Context, residentID string) (own
 		if o.Text, err = s.Vault.Decrypt(objectionWords, o.Text); err != nil {
 			return nil, fmt.Errorf("read objection %s: %w", o.ID, err)
 		}
-		o.Title = roster.MaskNumbersIn(o.Title)
+		if o.Title, err = s.MaskQuote(ctx, o.NoticeID, o.Title); err != nil {
+			return nil, err
+		}
 		o.Overdue = s.isUnansweredLate(o.Status, o.DueOn)
 	}
 	return own, nil

@@ -7,7 +7,6 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/roster"
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/registry"
@@ -36,6 +35,9 @@ func (s *Service) PreviewText(ctx context.Context, draft *model.Notice) (doorcod
 }
 
 func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.PosterContent, err error) {
+	if n, err = s.Mask(ctx, n); err != nil {
+		return w, err
+	}
 	w = doorcode.PosterContent{Kind: "notice", ID: n.ID, Sort: KindWords[n.Kind], Title: n.Title, Where: n.AudienceLabel,
 		AreaCode: n.AreaCode, How: []string{"请各户打开查看，看后点“知道了”。"}}
 	if n.Kind == model.OutageNotice { // The title says whether water or power is cut.
@@ -44,8 +46,8 @@ func (s *Service) doorTextOf(ctx context.Context, n *model.Notice) (w doorcode.P
 	if w.Issuer, err = s.findIssuer(s.DB.Read(ctx), n); err != nil {
 		return w, err
 	}
-	w.Notice = &document.NoticeText{Body: roster.MaskNumbersIn(n.Body), Attachments: len(n.Files.IDs()),
-		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: roster.MaskNumbersIn(n.Reference),
+	w.Notice = &document.NoticeText{Body: n.Body, Attachments: len(n.Files.IDs()),
+		IssuedOn: n.BeginsOn, Draft: n.Stage == model.NoticeDraft, Reference: n.Reference,
 		From: n.HappensFrom, Until: n.HappeningEnd()}
 	if n.HappensFrom != nil {
 		w.Lines = append(w.Lines, formatHappening(n))

@@ -17,6 +17,9 @@ import (
 // Publish publishes a draft notice to its audience, now or at the given time, and starts its publicity period (公示期) if
 // it has one. Residents are notified in the background, except of a vote's result, of which the seal has told them.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string, at *time.Time) (*model.Notice, error) {
+	if err := s.refuseWithheld(ctx, id, nil); err != nil {
+		return nil, err
+	}
 	return s.changeNotice(ctx, caller, id, "publish", "", func(tx *gorm.DB, n *model.Notice) error {
 		return s.publishNotice(tx, caller, n, at)
 	})
@@ -70,7 +73,7 @@ func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notic
 	}
 	n.Issuer = issuer
 	n.Stage, n.PublishedAt, n.PublishedBy = model.NoticePublished, &from, caller.ID
-	if err := insertVersion(tx, n, caller, "", from); err != nil {
+	if err := s.insertVersion(tx, n, caller, "", from); err != nil {
 		return err
 	}
 	if n.IsResult() {
@@ -96,7 +99,11 @@ func beginPeriod(tx *gorm.DB, n *model.Notice, from time.Time) error {
 
 // insertVersion stores a notice's current text as a new version that takes effect at the given time. Any publicity
 // period starts again at that time.
-func insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason string, from time.Time) error {
+func (s *Service) insertVersion(tx *gorm.DB, n *model.Notice, caller model.Caller, reason string,
+	from time.Time) error {
+	if err := s.recordPhones(tx, n, append(listTexts(n), reason)); err != nil {
+		return err
+	}
 	n.Version++
 	n.HTML = renderHTML(n.Body)
 	if err := beginPeriod(tx, n, from); err != nil {
@@ -125,7 +132,7 @@ func (s *Service) announceVersion(tx *gorm.DB, n *model.Notice, news string, fro
 	return s.notifyAudience(tx, n, text, from)
 }
 
-// Withdraw withdraws a published notice. The reason remains visible to its readers.
+// Withdraw withdraws a published notice. Its readers then see only its title and the reason.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, id, reason string) (*model.Notice, error) {
 	return s.changeNotice(ctx, caller, id, "withdraw", reason, func(tx *gorm.DB, n *model.Notice) error {
 		return s.withdrawNotice(tx, n, reason)
@@ -140,6 +147,9 @@ func (s *Service) withdrawNotice(tx *gorm.DB, n *model.Notice, reason string) er
 	}
 	now := s.Now()
 	n.Stage, n.WithdrawnAt, n.WithdrawnReason = model.NoticeWithdrawn, &now, reason
+	if err := s.recordPhones(tx, n, []string{n.Title, reason}); err != nil {
+		return err
+	}
 	if n.PublishedAt.After(now) {
 		return dropBroadcasts(tx, n.ID)
 	}

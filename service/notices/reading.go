@@ -31,7 +31,7 @@ AND (? = '' OR kind = ?)`
 
 const pinnedFirst = "pinned DESC, published_at DESC"
 
-// ForResident lists the published notices addressed to the caller's homes: pinned ones first, then the newest.
+// ForResident lists the published notices addressed to the caller's homes, masked: pinned ones first, then the newest.
 func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listing) ([]model.Notice, int64, error) {
 	audiences, err := s.audiencesOf(s.DB.Read(ctx), caller.ID)
 	if err != nil || len(audiences) == 0 {
@@ -39,21 +39,23 @@ func (s *Service) ForResident(ctx context.Context, caller model.Caller, l Listin
 	}
 	filter, args := l.Period.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now(), l.Kind, l.Kind}, args...)
-	return s.listNotices(ctx, noticesForHomes+filter, args, pinnedFirst, l)
+	rows, total, err := s.listNotices(ctx, noticesForHomes+filter, args, pinnedFirst, l)
+	if err != nil {
+		return nil, 0, err
+	}
+	return rows, total, s.maskAll(s.DB.Read(ctx), rows)
 }
 
-// ListCurrent returns up to limit notices that still apply to the given places, without their text, and their total
-// number. Pinned notices come first, then the newest.
+// ListCurrent returns up to limit notices that still apply to the given places, masked and without their text, and
+// their total number. Pinned notices come first, then the newest.
 func (s *Service) ListCurrent(ctx context.Context, audiences []string, limit int) ([]model.Notice, int64, error) {
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now(), "", ""}, args...)
-	var rows []model.Notice
 	query := "SELECT id, kind, subject, title, issuer, urgent, ends_on, published_at, about_type, about_id, " +
-		"happens_from, happens_until " + noticesForHomes + filter + " ORDER BY " + pinnedFirst + ", id DESC"
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
-		return nil, 0, fmt.Errorf("list current notices: %w", err)
-	}
-	return rows[:min(limit, len(rows))], int64(len(rows)), nil
+		"happens_from, happens_until, " + phoneColumns + " " + noticesForHomes + filter +
+		" ORDER BY " + pinnedFirst + ", id DESC"
+	rows, err := s.listMasked(s.DB.Read(ctx), "current notices", query, args...)
+	return rows[:min(limit, len(rows))], int64(len(rows)), err
 }
 
 // FindForResident returns a notice that was shown to one of the resident's homes, or on which the resident is consulted
@@ -160,17 +162,17 @@ func (s *Service) markHomes(tx *gorm.DB, n *model.Notice, properties []string, u
 	return nil
 }
 
-const runningFor = `SELECT id, kind, title, ends_on, happens_from, happens_until FROM notices
+const runningFor = `SELECT id, kind, title, ends_on, happens_from, happens_until, ` + phoneColumns + ` FROM notices
 WHERE ` + toAudiences + ` AND stage = 'published' AND published_at <= ?
 AND (kind = 'outage' OR kind = 'publicity' AND ends_on <> '')`
 
 // RunningFor lists the current publicity notices (公示) and utility outage notices addressed to the given audiences,
-// without their text. Publicity notices are ordered by their last day, and outages by their start.
+// masked and without their text. Publicity notices are ordered by their last day, and outages by their start.
 func (s *Service) RunningFor(ctx context.Context, audiences []string) ([]model.Notice, error) {
 	filter, args := Current.filter(s.Now())
 	args = append([]any{audiences, audiences, s.Now()}, args...)
 	query := runningFor + filter + " ORDER BY ends_on, happens_from IS NULL, happens_from, id"
-	return store.All[model.Notice](s.DB.Read(ctx), "current publicity periods and outages", query, args...)
+	return s.listMasked(s.DB.Read(ctx), "current publicity periods and outages", query, args...)
 }
 
 const readByHomes = `SELECT DISTINCT r.notice_id FROM notice_reads r
@@ -186,17 +188,21 @@ func (s *Service) ListReadIDs(ctx context.Context, caller model.Caller, ids []st
 	return store.All[string](s.DB.Read(ctx), "what a household has read", readByHomes, s.Now(), caller.ID, ids)
 }
 
-// Published returns a published notice for anybody who scans its poster. It returns ErrNotPublished, with the reason
-// as its detail, if the notice has since been withdrawn.
+// Published returns a published notice, masked, for anybody who scans its poster. It returns ErrNotPublished, with the
+// title and the reason as its detail, if the notice has since been withdrawn.
 func (s *Service) Published(ctx context.Context, id string) (*model.Notice, error) {
 	n, err := readNotice(s.DB.Read(ctx), noticeByID, id)
-	switch {
-	case err != nil:
+	if err != nil {
 		return nil, err
-	case !wasShown(n, s.Now()):
+	}
+	if !wasShown(n, s.Now()) {
 		return nil, fault.ErrNotFound
-	case n.Stage != model.NoticePublished:
-		return nil, ErrNotPublished.WithDetail("撤回的原因：" + n.Masked().WithdrawnReason)
+	}
+	if n, err = s.Mask(ctx, n); err != nil {
+		return nil, err
+	}
+	if n.Stage != model.NoticePublished {
+		return nil, ErrNotPublished.WithDetail("“" + n.Title + "”不算数了。撤回的原因：" + n.WithdrawnReason)
 	}
 	return n, nil
 }

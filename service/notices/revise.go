@@ -69,12 +69,17 @@ type Revision struct {
 
 	From  *time.Time `json:"from,omitempty" doc:"the start time of the works, outage or meeting; unchanged if omitted"`
 	Until *time.Time `json:"until,omitempty" doc:"the end time of the works, outage or meeting; unchanged if omitted"`
+
+	AgreedPhones []string `json:"agreed_phones,omitempty" maxItems:"200" doc:"the mobile numbers in the text, as 11 digits, whose holders agree to their publication; any other that the register has for an owner is masked for residents; unchanged if omitted"`
 }
 
 // Revise makes a substantive edit to a published notice. It creates a new version and restarts any publicity period.
 // Earlier versions stay readable with their own files and times. If the kind of notice requires a review, the edit
 // waits for it.
 func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d Revision) (*model.Notice, error) {
+	if err := s.refuseWithheld(ctx, id, d.Files); err != nil {
+		return nil, err
+	}
 	return s.changeNotice(ctx, caller, id, "revise", d.Reason, func(tx *gorm.DB, n *model.Notice) error {
 		if err := s.checkRevisable(n); err != nil {
 			return err
@@ -86,6 +91,11 @@ func (s *Service) Revise(ctx context.Context, caller model.Caller, id string, d 
 		if d.Reference != nil {
 			r.Reference = toOneLine(*d.Reference)
 		}
+		agreed := d.AgreedPhones
+		if agreed == nil {
+			agreed = n.AgreedPhones.Numbers()
+		}
+		r.AgreedPhones = filterAgreed(agreed, r.Title, r.Reference, r.Body)
 		if r.Title == "" || strings.TrimSpace(r.Body) == "" {
 			return fault.InvalidField("body.body", "标题和正文没有可以显示的内容")
 		}
@@ -130,6 +140,7 @@ func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice
 		return err
 	}
 	n.Title, n.Body, n.Files, n.Reference = r.Title, r.Body, r.Files, r.Reference
+	n.AgreedPhones = r.AgreedPhones
 	news := KindWords[n.Kind] + "改了，请再看一遍："
 	if isMoved(n, &r) {
 		news = "时间改了，请再看一遍："
@@ -142,7 +153,7 @@ func (s *Service) reviseNotice(tx *gorm.DB, caller model.Caller, n *model.Notice
 		from = *n.PublishedAt
 		news = formatFirstNews(n)
 	}
-	if err := insertVersion(tx, n, caller, r.Reason, from); err != nil {
+	if err := s.insertVersion(tx, n, caller, r.Reason, from); err != nil {
 		return err
 	}
 	return s.announceVersion(tx, n, news, from)

@@ -39,7 +39,7 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 	if err != nil {
 		return err
 	}
-	versions, err := s.Versions(ctx, n.ID)
+	n, versions, err := s.MaskWithVersions(ctx, n)
 	if err != nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 		return err
 	}
 	p := document.PublicityStatement{
-		Title: n.Masked().Title, Audience: n.AudienceLabel, Days: n.PublicityDays, BeginsOn: n.BeginsOn,
+		Title: n.Title, Audience: n.AudienceLabel, Days: n.PublicityDays, BeginsOn: n.BeginsOn,
 		EndsOn: n.EndsOn, Provisional: n.EndsProvisional,
 		Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed, InPerson: reach.Told,
 	}
@@ -64,7 +64,7 @@ func (s *Service) Statement(ctx context.Context, caller model.Caller, n *model.N
 	}
 	for _, v := range versions {
 		p.Versions = append(p.Versions,
-			document.PublicVersion{Number: v.Version, BeginsOn: v.BeginsOn, Reason: v.Masked().Reason})
+			document.PublicVersion{Number: v.Version, BeginsOn: v.BeginsOn, Reason: v.Reason})
 	}
 	for _, g := range postings {
 		p.Postings = append(p.Postings, document.PublicPosting{On: g.PostedOn, Place: g.Place, Version: g.Version,

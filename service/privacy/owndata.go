@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/roster"
+	"gongdi/service/notices"
 	"gongdi/service/registry"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/endings"
@@ -30,6 +31,7 @@ type Service struct {
 	Audit   *audit.Log
 	Endings *endings.Service
 	Waiting *waiting.Service
+	Notices *notices.Service
 	store.Clock
 	// Retention is how long most personal data is stored after it is no longer needed. Zero means three years.
 	Retention time.Duration
@@ -112,8 +114,8 @@ ORDER BY t.sent_at, t.id`, map[string]vault.Field{"phone": "sms_message.number"}
 d.withdrawn_reason AS reason ` + ownBallots +
 		"JOIN deliveries d ON d.motion_id = p.motion_id AND d.voter_id = p.voter_id" + ofOwner + " ORDER BY d.at",
 		map[string]vault.Field{"number": "delivery.tracking_number", "reason": "delivery.withdrawn_reason"}},
-	{"notices_read", `SELECT DISTINCT n.title AS notice, p.label AS home, r.version, r.read_at, r.confirmed_at, r.told_at
-FROM ` + registry.ActiveBindingsNow + ` b JOIN notice_reads r ON r.property_id = b.property_id
+	{"notices_read", `SELECT DISTINCT n.title AS notice, r.notice_id, p.label AS home, r.version, r.read_at,
+r.confirmed_at, r.told_at FROM ` + registry.ActiveBindingsNow + ` b JOIN notice_reads r ON r.property_id = b.property_id
 JOIN notices n ON n.id = r.notice_id JOIN properties p ON p.id = r.property_id
 WHERE b.resident_id = @id ORDER BY r.read_at`, nil},
 	{"ballots", `SELECT m.title AS motion, b.version, b.channel, b.choice, b.items, b.comment, b.relation, b.proof,
@@ -146,16 +148,17 @@ ORDER BY opened_at`, map[string]vault.Field{"reason": "dispute.reason"}},
 	{"scrutineer_of", `SELECT m.title AS motion, s.name, s.named_at FROM scrutineers s
 JOIN motions m ON m.id = s.motion_id WHERE s.resident_id = @id ORDER BY s.named_at`,
 		map[string]vault.Field{"name": "scrutineer.name"}},
-	{"objections", `SELECT n.title AS notice, o.words, o.status, o.at FROM objections o
+	{"objections", `SELECT n.title AS notice, o.notice_id, o.words, o.status, o.at FROM objections o
 JOIN notices n ON n.id = o.notice_id WHERE o.resident_id = @id ORDER BY o.at`,
 		map[string]vault.Field{"words": "objection.words"}},
-	{"objection_steps", `SELECT n.title AS notice, s.status, s.words, s.at FROM objections o JOIN objection_steps s
-ON s.objection_id = o.id JOIN notices n ON n.id = o.notice_id WHERE o.resident_id = @id ORDER BY s.at`,
+	{"objection_steps", `SELECT n.title AS notice, o.notice_id, s.status, s.words, s.at
+FROM objections o JOIN objection_steps s ON s.objection_id = o.id
+JOIN notices n ON n.id = o.notice_id WHERE o.resident_id = @id ORDER BY s.at`,
 		map[string]vault.Field{"words": "objection_step.words"}},
-	{"meetings", `SELECT m.title AS meeting, a.name, a.at FROM meeting_attendees a
+	{"meetings", `SELECT m.title AS meeting, m.notice_id, a.name, a.at FROM meeting_attendees a
 JOIN meetings m ON m.id = a.meeting_id WHERE a.resident_id = @id ORDER BY a.at`,
 		map[string]vault.Field{"name": "attendee.name"}},
-	{"suggestions", `SELECT n.title AS notice, s.words, s.status, s.answer, s.at FROM suggestions s
+	{"suggestions", `SELECT n.title AS notice, s.notice_id, s.words, s.status, s.answer, s.at FROM suggestions s
 JOIN notices n ON n.id = s.notice_id WHERE s.resident_id = @id ORDER BY s.at`,
 		map[string]vault.Field{"words": "suggestion.words", "answer": "suggestion.answer"}},
 	{"content_checks", `SELECT about_type, kind, words, state, reason, made_at, decided_at FROM safety_checks
@@ -294,8 +297,25 @@ func (s *Service) readKind(ctx context.Context, kind dataKind, args map[string]a
 		if err := s.decryptFields(row, kind.sealed); err != nil {
 			return nil, fmt.Errorf("copy %s of a resident: %w", kind.name, err)
 		}
+		if err := s.maskTitle(ctx, row); err != nil {
+			return nil, err
+		}
 	}
 	return rows, nil
+}
+
+// maskTitle masks the title of a notice or meeting in a row like the notice in its column notice_id, which it removes.
+func (s *Service) maskTitle(ctx context.Context, row map[string]any) (err error) {
+	noticeID, _ := row["notice_id"].(string)
+	delete(row, "notice_id")
+	for _, name := range []string{"notice", "meeting"} {
+		if title, ok := row[name].(string); ok {
+			if row[name], err = s.Notices.MaskQuote(ctx, noticeID, title); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }
 
 // hashOwnNumbers returns the hashes of a resident's own phone numbers. Stored SMS messages are looked up by these
@@ -314,9 +334,6 @@ func (s *Service) decryptFields(row map[string]any, sealed map[string]vault.Fiel
 		if at, ok := value.(time.Time); ok {
 			row[name] = at.In(quantity.Shanghai)
 		}
-	}
-	if title, ok := row["notice"].(string); ok {
-		row["notice"] = roster.MaskNumbersIn(title)
 	}
 	for _, name := range slices.Sorted(maps.Keys(sealed)) {
 		text, ok := row[name].(string)

@@ -39,7 +39,7 @@ func (s *Service) AttachResult(ctx context.Context, n *model.Notice, text *doorc
 	r.Draft = text.Notice.Draft
 	r.Publicity = slices.Clone(text.Lines)
 	if n.Reference != "" {
-		r.Publicity = append(r.Publicity, "文号："+n.Reference+"。")
+		r.Publicity = append(r.Publicity, "文号："+text.Notice.Reference+"。")
 	}
 	if count := text.Notice.Attachments; count > 0 {
 		r.Publicity = append(r.Publicity, fmt.Sprintf("另有材料 %d 份，可向发布单位查阅。", count))

@@ -47,11 +47,13 @@ type NoticeBody struct {
 
 // NoticeWarning warns the author of a problem in a notice's text or dates, such as a character that cannot be printed.
 type NoticeWarning struct {
-	Code    string `json:"code" doc:"the kind of warning: glyph_missing, relative_date, table_too_wide, id_number, time_past, time_differs, deadline_differs, repeats_title, repeats_issuer, repeats_date"`
+	Code    string `json:"code" doc:"the kind of warning: glyph_missing, relative_date, table_too_wide, id_number, owner_phone, file_withheld, time_past, time_differs, deadline_differs, repeats_title, repeats_issuer, repeats_date"`
 	Message string `json:"message"`
 
 	Quote string `json:"quote,omitempty" doc:"for deadline_differs: the words of the text that state the deadline"`
 	Days  int    `json:"publicity_days,omitempty" doc:"for deadline_differs: the publicity_days that would agree with the text, if any would"`
+
+	Phones []string `json:"phones,omitempty" doc:"for owner_phone: the owners' mobile numbers in the text; those that are not in agreed_phones are masked for residents"`
 }
 
 // NoticeWarnings checks a notice's text and dates and returns the warnings for its author.
@@ -60,7 +62,12 @@ func NoticeWarnings(ctx context.Context, s *notices.Service, n *model.Notice) ([
 	if err != nil {
 		return nil, err
 	}
+	ofPhones, err := s.CheckPhones(ctx, n)
+	if err != nil {
+		return nil, err
+	}
 	found, err := notices.CheckText(n.Title+"\n"+n.Reference, n.Body)
+	found = append(found, ofPhones...)
 	found = append(found, notices.CheckTime(n, s.Now())...)
 	found = append(found, ofPeriod...)
 	found = append(found, notices.CheckRepeats(n)...)

@@ -10,7 +10,8 @@ import (
 
 func (h *handlers) registerAttachments(a *api.API) {
 	upload := staff.CreateRoute("/notice-files", staff.NoticesTag,
-		"upload a notice's attachment: a picture, a PDF, or a .docx or .xlsx without macros", model.WriteNotices)
+		"upload a notice's attachment: a picture, a PDF, or a .docx or .xlsx without macros or ID numbers",
+		model.WriteNotices)
 	upload.MaxBody = api.LargestUpload
 	upload.Check = func(ctx context.Context, caller model.Caller, _ api.Params) error {
 		return h.Files.CheckMayUpload(ctx, caller)

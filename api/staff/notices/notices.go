@@ -113,6 +113,8 @@ type officeNotice struct {
 	Reviewed   bool  `json:"reviewed"`
 	Objections int   `json:"objections"`
 
+	AgreedPhones []string `json:"agreed_phones,omitempty" doc:"the mobile numbers in the text whose holders agree to their publication"`
+
 	Allowed []string `json:"allowed" enum:"edit,discard,review,publish,revise,withdraw,post" doc:"the actions that the caller may take on the notice now"`
 
 	Versions []noticebody.VersionBody `json:"versions"`
@@ -129,6 +131,8 @@ type proposedBody struct {
 
 	From  *time.Time `json:"from,omitempty" doc:"the proposed start time of the works, outage or meeting; if omitted, the notice's times stay unchanged"`
 	Until *time.Time `json:"until,omitempty"`
+
+	AgreedPhones []string `json:"agreed_phones,omitempty" doc:"the mobile numbers in the text whose holders agree to their publication"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPath) (*api.Body[officeNotice], error) {
@@ -148,6 +152,7 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPa
 		NoticeBody: noticebody.Notice(n, h.Notices.Now()), Homes: reach.Homes, Read: reach.Read, Confirmed: reach.Confirmed,
 		InPerson: reach.Told,
 		Told:     progress.Told, AllTold: progress.Done, Reviewed: n.ReviewedBy != "", Objections: objections,
+		AgreedPhones: n.AgreedPhones.Numbers(),
 	}
 	if body.MarkedTitle, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
 		return nil, err
@@ -157,6 +162,13 @@ func (h *handlers) showNotice(ctx context.Context, n *model.Notice, in *api.IDPa
 	}
 	if body.Warnings, err = noticebody.NoticeWarnings(ctx, h.Notices, n); err != nil {
 		return nil, err
+	}
+	withheld, err := h.Notices.CheckAttachments(ctx, n.ID, n.Files.IDs())
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range withheld {
+		body.Warnings = append(body.Warnings, noticebody.NoticeWarning(w))
 	}
 	err = h.withHistory(ctx, n, &body)
 	return api.Answer(body), err
@@ -178,7 +190,7 @@ func (h *handlers) withHistory(ctx context.Context, n *model.Notice, to *officeN
 	r, err := h.Notices.RevisionOf(ctx, n.ID)
 	if r != nil {
 		to.Proposed = &proposedBody{Title: r.Title, Body: r.Body, Reason: r.Reason, Files: r.Files.IDs(),
-			Reference: r.Reference, From: r.HappensFrom, Until: r.HappensUntil}
+			Reference: r.Reference, From: r.HappensFrom, Until: r.HappensUntil, AgreedPhones: r.AgreedPhones.Numbers()}
 	}
 	return err
 }

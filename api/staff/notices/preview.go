@@ -3,6 +3,7 @@ package notices
 import (
 	"context"
 	"io"
+	"slices"
 	"time"
 
 	"gongdi/api"
@@ -55,7 +56,9 @@ func (h *handlers) writeDocx(ctx context.Context, n *model.Notice, in *api.IDPat
 	if err != nil {
 		return nil, err
 	}
-	if text.Title, err = h.Voting.MarkNoticeTitle(ctx, n); err != nil {
+	shown := *n
+	shown.Title = text.Title
+	if text.Title, err = h.Voting.MarkNoticeTitle(ctx, &shown); err != nil {
 		return nil, err
 	}
 	if err := h.completeForPrint(ctx, n, &text); err != nil {
@@ -84,13 +87,20 @@ func (h *handlers) checkText(ctx context.Context, in *struct {
 		From  *time.Time `json:"from,omitempty"`
 		Until *time.Time `json:"until,omitempty"`
 		Days  int        `json:"publicity_days,omitempty" minimum:"0" maximum:"366" doc:"the length of a publicity period (公示) that would begin today"`
+
+		AgreedPhones []string `json:"agreed_phones,omitempty" maxItems:"200"`
 	}
 }) (*api.Body[textCheckBody], error) {
+	caller := api.Caller(ctx)
 	n := &model.Notice{Title: in.Body.Title, Body: notices.TidyBody(in.Body.Body), HappensFrom: in.Body.From,
-		HappensUntil: in.Body.Until, PublicityDays: in.Body.Days}
+		HappensUntil: in.Body.Until, PublicityDays: in.Body.Days, AreaCode: caller.AreaCode,
+		AgreedPhones: model.NewPhoneList(in.Body.AgreedPhones)}
 	warnings, err := noticebody.NoticeWarnings(ctx, h.Notices, n)
 	if err != nil {
 		return nil, err
+	}
+	if !caller.Role.May(model.WriteNotices) { // Other roles must not be able to test whose numbers the register has.
+		warnings = slices.DeleteFunc(warnings, func(w noticebody.NoticeWarning) bool { return w.Code == notices.OwnerPhone })
 	}
 	return api.Answer(textCheckBody{Body: n.Body, Warnings: warnings}), nil
 }

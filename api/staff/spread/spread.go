@@ -58,7 +58,9 @@ func Register(a *api.API, s app.Services) {
 		doorText: func(ctx context.Context, n *model.Notice) (doorcode.PosterContent, error) {
 			text, err := h.Notices.DoorText(ctx, n)
 			if err == nil {
-				text.Title, err = h.Voting.MarkNoticeTitle(ctx, n)
+				shown := *n
+				shown.Title = text.Title
+				text.Title, err = h.Voting.MarkNoticeTitle(ctx, &shown)
 			}
 			return text, err
 		},

@@ -142,7 +142,7 @@ test('a withdrawn water cut says so first, however it is opened', async (t) => {
     await p.go(way + id)
     await p.sees('撤回的原因：水管不换了，不停水')
     assert.equal(await p.page.locator('.ask:visible').first().innerText(), '这份通知已经撤回')
-    assert.doesNotMatch(await shownText(p), /\d+月\d+日.+到/)
+    assert.doesNotMatch(await shownText(p), /\d+月\d+日.+到|请先存好水|原来写的/)
     await savePicture(p.page, 'notice-words-withdrawn-' + i)
   }
 })

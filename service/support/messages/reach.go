@@ -30,7 +30,7 @@ var noticeKinds = []string{"notice", "work_day", KindVoteNotice}
 // announcements. One push then remains for a reminder to vote or the answer to a request. Otherwise it returns 0.
 func (s *Service) reservedConsents(m *model.InboxMessage) int {
 	own, _ := s.templateOf(m.Kind)
-	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, baseKind(m.Kind)) {
+	if m.PushUrgent || own.LongTerm || !slices.Contains(noticeKinds, BaseKind(m.Kind)) {
 		return 0
 	}
 	for kind, t := range s.Templates {

@@ -62,7 +62,7 @@ func ReadTemplates(text string, beforeStandIn bool) (map[string]Template, error)
 
 // templateOf returns the template for a kind of notification, falling back to the template of "*".
 func (s *Service) templateOf(kind string) (Template, bool) {
-	t, known := s.Templates[baseKind(kind)]
+	t, known := s.Templates[BaseKind(kind)]
 	if !known {
 		t, known = s.Templates[anyKind]
 	}

@@ -20,6 +20,6 @@ func (n Notification) ForApplicants() Notification {
 	return n
 }
 
-// baseKind returns a message kind without the prefix that marks a message to an unverified resident. The result selects
+// BaseKind returns a message kind without the prefix that marks a message to an unverified resident. The result selects
 // the template and push consents.
-func baseKind(kind string) string { return strings.TrimPrefix(kind, applicantPrefix) }
+func BaseKind(kind string) string { return strings.TrimPrefix(kind, applicantPrefix) }

@@ -27,7 +27,7 @@ var (
 		part{table: "files",
 			where: "about_type = 'motion' AND about_id IN (SELECT id FROM assembly_motions WHERE assembly_id = @id)"})
 	Notice = newKind("notice", "id",
-		part{table: "notices", key: "id", locked: true, ignored: []string{"reviewed_by"}},
+		part{table: "notices", key: "id", locked: true, ignored: []string{"reviewed_by", "listed_phones"}},
 		part{table: "notice_revisions", key: "notice_id"})
 	Survey = newKind("survey", "id", part{table: "surveys", key: "id", locked: true, ignored: surveyDelivery})
 	Scheme = newKind("scheme", "id",

@@ -71,6 +71,8 @@ async function close(): Promise<void> {
     <ActionNote class="note" :refused="check.refused.value" />
     <TextWarnings
       v-if="!isChecking"
+      v-model:agreed="draft.agreed_phones"
+      asks-consent
       :title="draft.title"
       :body="draft.body"
       :from="body.from"

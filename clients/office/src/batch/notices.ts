@@ -38,7 +38,7 @@ export function newNoticeBatch(readForm: () => Omit<NoticeDraft, 'audience'>, on
   async function plan(page: EstatePage): Promise<Plan> {
     const form = readForm()
     const text = { title: fillName(form.title, page).trim(), body: fillName(form.body, page).trim() }
-    const asked = { ...text, from: form.from, until: form.until }
+    const asked = { ...text, from: form.from, until: form.until, agreed_phones: form.agreed_phones }
     const found = await send(() => api.POST('/api/v1/staff/notice-checks', { body: asked }))
     const draft: NoticeDraft = { ...form, ...text, body: found.body, audience: { type: 'estate', id: page.estate.id } }
     const twin = await findTwin(page, draft)

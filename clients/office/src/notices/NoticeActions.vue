@@ -24,6 +24,7 @@ const isReviewedDraft = computed(() => props.notice.status === 'draft' && props.
 const mayReview = computed(() => may('review') && !isReviewedDraft.value)
 const lacksPeriod = computed(() => hasPeriod(props.notice.kind) && !props.notice.until) // the draft's form asks for it
 const otherDeadline = computed(() => props.notice.warnings?.find((w) => w.code === 'deadline_differs')) // days may have passed since its review
+const ownerPhones = computed(() => props.notice.warnings?.find((w) => w.code === 'owner_phone'))
 const mayPublish = computed(() => may('publish') && isReviewedDraft.value && !lacksPeriod.value)
 
 const print = useAction(() => saveFile(api.GET('/api/v1/staff/notices/{id}/poster.pdf', { params, parseAs: 'blob' }), props.notice.title + '.pdf'))
@@ -62,11 +63,12 @@ async function withdraw(reason: string) {
   <PublishDialog v-if="asked === 'publish'" :title="notice.title" :audience="notice.audience" :building-ids="notice.building_ids" :run="publish" @close="asked = ''">
     <template #above>
       <p v-if="otherDeadline" class="told">{{ otherDeadline.message }}。请返回，点“修改草稿”。</p>
+      <p v-if="ownerPhones" class="told">{{ ownerPhones.message }}</p>
     </template>
     <NoticeText :html="notice.html" />
   </PublishDialog>
   <RemindDialog v-if="asked === 'remind'" :id="notice.id" of="notices" title="提醒未读住户" @close="asked = ''" />
   <DeedDialog v-if="asked === 'withdraw'" title="撤回这份公告？" deed="撤回" stay="不撤回" reason="撤回的原因，居民会看到" :run="withdraw" @close="asked = ''">
-    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 户读过。撤回后不能恢复{{ notice.kind === 'publicity' ? '，要重新写、重新公示' : '' }}。</p>
+    <p>{{ notice.title }}，已有 {{ count(notice.households_read) }} 户读过。撤回后，居民只能看到标题和原因；不能恢复{{ notice.kind === 'publicity' ? '，要重新写、重新公示' : '' }}。</p>
   </DeedDialog>
 </template>

@@ -18,6 +18,7 @@ const printsToo = defineModel<boolean>({ required: true })
         :body="draft.body"
         :from="draft.from"
         :until="draft.until"
+        :agreed="draft.agreed_phones"
         :is-time-told="!!warning"
       />
       <slot />

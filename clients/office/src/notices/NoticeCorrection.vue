@@ -32,10 +32,10 @@ const stored = useQuery(async () => {
   const notice = await want(api.GET('/api/v1/staff/notices/{id}', { params }))
   if (!notice.allowed.includes('revise')) return void (await router.replace('/notices/' + notice.id))
   const { kind, subject, publicity_days, audience, building_ids, revision } = notice
-  const { title, reference, body, file_ids } = revision ?? notice // a correction that waits for review is not lost
+  const { title, reference, body, file_ids, agreed_phones } = revision ?? notice // a correction that waits for review is not lost
   const { from, until } = revision?.from ? revision : notice
   const fixed = { kind, subject, publicity_days, audience, building_ids }
-  Object.assign(draft, fixed, { title, reference, body, file_ids: [...file_ids], from, until })
+  Object.assign(draft, fixed, { title, reference, body, file_ids: [...file_ids], from, until, agreed_phones })
   draft.body = withoutTimeLines(draft)
   reason.value = revision?.reason ?? ''
   earlierTimes.value = [...notice.versions, { from, until }]
@@ -45,7 +45,14 @@ const stored = useQuery(async () => {
 const notice = computed(() => stored.data.value!)
 
 const isMoved = computed(() => formatTimes(draft) !== formatTimes(notice.value))
-const readText = (of: typeof draft) => JSON.stringify([of.title, of.reference || '', withoutTimeLines(of), of.file_ids])
+const readText = (of: typeof draft) =>
+  JSON.stringify([
+    of.title,
+    of.reference || '',
+    withoutTimeLines(of),
+    of.file_ids,
+    [...(of.agreed_phones ?? [])].sort(),
+  ])
 const lacking = computed((): string => {
   if (!stored.data.value) return ''
   if (!isMoved.value && readText(draft) === readText(notice.value) && !notice.value.revision) return '还没有改动。'
@@ -66,7 +73,8 @@ watch(lacking, () => (check.refused.value = undefined))
 
 async function send(): Promise<void> {
   const { title, reference = '', body, file_ids, from, until } = draft
-  const revision = { title, reference, body, file_ids, from, until, reason: reason.value.trim() }
+  const agreed_phones = draft.agreed_phones ?? []
+  const revision = { title, reference, body, file_ids, from, until, agreed_phones, reason: reason.value.trim() }
   await want(api.POST('/api/v1/staff/notices/{id}/revise', { params, body: revision }))
   kept.finish()
   if (confirming.value && printsToo.value) toPrint.add(props.id)
@@ -91,6 +99,8 @@ async function send(): Promise<void> {
     <template v-if="!confirming">
       <p v-if="oldTimesWarning" class="told note" role="status">{{ oldTimesWarning }}</p>
       <TextWarnings
+        v-model:agreed="draft.agreed_phones"
+        asks-consent
         :title="draft.title"
         :body="draft.body"
         :from="draft.from"

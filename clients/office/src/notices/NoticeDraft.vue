@@ -68,9 +68,9 @@ const stored = useQuery(async () => {
     if (notice.status !== 'draft') return void (await router.replace('/notices/' + notice.id))
     mayReview.value = notice.allowed.includes('review')
     isReviewed.value = notice.reviewed
-    const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids } = notice
+    const { kind, subject, about, audience, title, reference, body, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids, agreed_phones } = notice
     const publicity_days = notice.publicity_days ?? proposeDays(terms.value, subject)
-    Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids })
+    Object.assign(draft, { kind, subject, about, audience, title, reference, body, publicity_days, from, until, file_ids, picture_id, pinned, urgent, neighbours, building_ids, agreed_phones })
     draft.body = withoutTimeLines(draft)
     isSaid.value = isKindSaid(draft)
     earlierTimes.value = [{ from, until }]
@@ -155,7 +155,7 @@ const refused = computed(() => check.refused.value ?? save.refused.value)
     </PageHead>
     <ActionNote class="note" :refused="refused" />
     <p v-if="oldTimesWarning && !confirming" class="told note" role="status">{{ oldTimesWarning }}</p>
-    <TextWarnings v-if="!confirming" :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" :days="body.publicity_days" :is-time-told="!!oldTimesWarning" @tidied="draft.body = $event" />
+    <TextWarnings v-if="!confirming" v-model:agreed="draft.agreed_phones" asks-consent :title="draft.title" :body="draft.body" :from="body.from" :until="body.until" :days="body.publicity_days" :is-time-told="!!oldTimesWarning" @tidied="draft.body = $event" />
     <KeptNote :kept="kept" />
     <NoticeEditor :key="kept.turn" :model-value="draft" :own="stored.data.value" :terms="terms" :reach="reach" :refused="refused" :asks-kind="!isSaid && purpose === 'blank'" @typed="isTemplateText = false">
       <template v-if="offersTemplates" #first>

@@ -2,6 +2,7 @@
 import { reactive, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
+import { Refusal } from '../api/refusal'
 import ActionNote from '../parts/ActionNote.vue'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
@@ -12,11 +13,22 @@ const emit = defineEmits<{ uploading: [busy: boolean] }>()
 const ids = defineModel<string[] | null | undefined>({ required: true })
 const names = reactive<Record<string, string>>({}) // of those chosen here; the server stores no names
 
+/** Uploads a file and returns its id. A refusal names the file, since several can be chosen at once. */
+async function send(file: File): Promise<string> {
+  const body = new FormData()
+  body.append('file', file)
+  try {
+    return (await want(api.POST('/api/v1/staff/notice-files', { body: body as never }))).id
+  } catch (error) {
+    if (!(error instanceof Refusal) || ![413, 422].includes(error.status)) throw error
+    const name = file.name.replace(/\d{15,}X?/gi, '…')
+    throw new Refusal(error.status, error.code, `“${name}”：${error.message}`)
+  }
+}
+
 const upload = useAction(async (files: File[]) => {
   for (const file of files) {
-    const body = new FormData()
-    body.append('file', file)
-    const { id } = await want(api.POST('/api/v1/staff/notice-files', { body: body as never }))
+    const id = await send(file)
     names[id] = file.name
     ids.value = [...(ids.value ?? []), id]
   }

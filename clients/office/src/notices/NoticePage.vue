@@ -46,7 +46,7 @@ const estateId = useEstateOf(() => n.value?.audience)
         <TypedText :text="n.revision.body" />
       </section>
       <UnreleasedNote />
-      <p v-for="w in n.warnings?.filter((w) => ['glyph_missing', 'id_number'].includes(w.code))" :key="w.code" class="told">{{ w.message }}</p>
+      <p v-for="w in n.warnings?.filter((w) => ['glyph_missing', 'id_number', 'owner_phone', 'file_withheld'].includes(w.code))" :key="w.message" class="told">{{ w.message }}</p>
       <div class="two" :class="{ alone: n.kind === 'outage' }">
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.status === 'draft' && n.reviewed ? '已审核，待发布' : '' }}{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>

@@ -2,6 +2,7 @@
 import { computed, onScopeDispose, ref, watch } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
+import OwnerPhones from './OwnerPhones.vue'
 
 // What of a notice will not reach its reader as it was meant, checked while it is typed.
 const props = defineProps<{
@@ -11,9 +12,11 @@ const props = defineProps<{
   until?: string
   days?: number
   isTimeTold?: boolean
+  agreed?: string[] | null // the owners' mobile numbers whose holders agree to their publication
+  asksConsent?: boolean // each such number gets a tick
 }>()
 // tidied: the text as it will be stored, where pasted rows have become a table.
-const emit = defineEmits<{ tidied: [body: string] }>()
+const emit = defineEmits<{ tidied: [body: string]; 'update:agreed': [phones: string[]] }>()
 const PAUSE = 300 // milliseconds after the last key
 
 const text = ref({ ...props })
@@ -25,8 +28,15 @@ watch(props, () => {
 onScopeDispose(() => clearTimeout(timer))
 
 const found = useQuery(async () => {
-  const { title, body: words, from, until, days } = text.value
-  const body = { title, body: words, from, until, publicity_days: days || undefined }
+  const { title, body: words, from, until, days, agreed } = text.value
+  const body = {
+    title,
+    body: words,
+    from,
+    until,
+    publicity_days: days || undefined,
+    agreed_phones: agreed ?? undefined,
+  }
   if (!body.title && !body.body) return []
   const checked = await want(api.POST('/api/v1/staff/notice-checks', { body }))
   if (checked.body !== body.body && body.body === props.body) emit('tidied', checked.body)
@@ -43,7 +53,15 @@ const warnings = computed(() =>
 
 <template>
   <div v-if="warnings.length" class="warnings" role="status">
-    <p v-for="warning in warnings" :key="warning.code" class="told">{{ warning.message }}</p>
+    <template v-for="warning in warnings" :key="warning.code">
+      <OwnerPhones
+        v-if="warning.phones && asksConsent"
+        :model-value="agreed ?? []"
+        :phones="warning.phones"
+        @update:model-value="emit('update:agreed', $event)"
+      />
+      <p v-else class="told">{{ warning.message }}</p>
+    </template>
   </div>
 </template>
 

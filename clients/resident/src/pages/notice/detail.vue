@@ -101,7 +101,7 @@ async function know() {
       <view class="strong">公示的是什么</view>
       <view class="text">{{ notice.title }}</view>
       <view class="small">{{ notice.issuer }}</view>
-      <button class="more" @click="go('text/index', { notice: id })">看公示全文 ›</button>
+      <button v-if="!whyWithdrawn" class="more" @click="go('text/index', { notice: id })">看公示全文 ›</button>
     </view>
     <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
     <button v-if="publicity" class="more" @click="object">再提一条意见 ›</button>
@@ -124,8 +124,7 @@ async function know() {
         <view class="quote">{{ s.answer }}{{ sayCorrected(s) }}</view>
       </template>
     </view>
-    <button v-if="whyWithdrawn" class="more" @click="go('text/index', { notice: id })">看原来写的 ›</button>
-    <template v-else>
+    <template v-if="!whyWithdrawn">
       <MarkdownText :text="notice.body" />
       <view v-for="(line, i) in corrections" :key="i" class="paper small">{{ line }}</view>
       <LiftSite v-if="lift" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />

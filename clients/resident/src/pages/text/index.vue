@@ -53,10 +53,7 @@ onPageLoad((q) => {
 <template>
   <Opening v-if="!data" title="全文" :failed="failed" @again="show" />
   <Screen v-else title="全文" :who="data.who || ' '" :strip="strip" :aloud="data.whyWithdrawn ? [withdrawnHead, data.title, data.whyWithdrawn] : [data.title, ...sayText(data.text)]">
-    <template v-if="data.whyWithdrawn">
-      <WithdrawnNote :title="data.title" :why="data.whyWithdrawn" />
-      <view v-if="data.text" class="lead strong">下面是原来写的，不算数了：</view>
-    </template>
+    <WithdrawnNote v-if="data.whyWithdrawn" :title="data.title" :why="data.whyWithdrawn" />
     <view v-else class="ask phrased">{{ phrases(data.title) }}</view>
     <view v-if="data.reference" class="small">{{ data.reference }}</view>
     <NoticeHtml v-if="data.html" :html="data.html" />
