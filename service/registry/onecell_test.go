@@ -124,6 +124,46 @@ func TestHomesInAShortenedBuildingDoNotDouble(t *testing.T) {
 	})
 }
 
+func TestHomesWhoseAddressWasReadOtherwiseDoNotDouble(t *testing.T) {
+	each(t, func(t *testing.T, o *office) {
+		for i, c := range []struct {
+			phase                string // ends the estate's name
+			cell, other          string // the stored home's address, and another home's
+			building, unit, room string // the cell as release 0.8.0 stored it
+		}{
+			{"", "@东区1-1-101", "@西区1-1-101", "", "", "@东区1-1-101"},
+			{"", "文化路15号1-1-101", "文化路17号1-1-101", "", "", "文化路15号1-1-101"},
+			{"", "@综合楼1单元101", "@东楼1单元101", "", "", "@综合楼1单元101"},
+			{"", "@东区2号1单元101", "@2号1单元101", "", "", "@东区2号1单元101"},
+			{"", "@1号楼A座1单元101", "@1号楼1单元101", "1栋", "", "A座1单元101"},
+			{"", "@1栋附楼1单元101", "@1栋1单元101", "1栋", "", "附楼1单元101"},
+			{"", "文化路15#2栋1单元101", "文化路17#2栋1单元101", "15栋", "", "2栋1单元101"},
+			{"", "教师公寓1栋1单元101", "职工公寓1栋1单元101", "1栋", "1单元", "101"},
+			{"", "@商业街1栋101", "@二街1栋101", "1栋", "", "101"},
+			{"一期", "@1栋1单元101", "@2栋1单元101", "1期1栋", "1单元", "101"},
+			{"二区", "@1栋101", "@2栋101", "2区1栋", "", "101"},
+		} {
+			estate := fmt.Sprintf("海试%c家园%s", 'A'+i, c.phase)
+			named := strings.NewReplacer("@", estate).Replace
+			o.sendList(estate, fmt.Sprintf("楼栋,单元,房号,登记面积,产权人|%s,%s,101,70,赵甲", c.building, c.unit))
+			id := o.homesIn(estate)[0].ID
+			label := c.building + c.unit + named(c.room)
+			o.exec("UPDATE properties SET room = ?, label = ?, label_printed = ?, list_digest = '' WHERE id = ?",
+				named(c.room), label, named(c.cell), id)
+			own := "|@," + c.cell + ",70,赵甲"
+			other := "|@," + c.other + ",80,钱乙"
+			for _, rows := range []string{other, own, other + own} {
+				report := o.sendList(estate, "小区,房屋地址,登记面积,产权人"+rows)
+				got := o.describeHomes(estate)
+				isKept := o.number("SELECT area FROM properties WHERE id = ?", id) == 7000
+				if !isKept || len(o.homesIn(estate)) != 2 || len(report.Errors) > 0 {
+					t.Errorf("%s, then %s: got %s, errors %v", c.cell, rows, got, report.Errors)
+				}
+			}
+		}
+	})
+}
+
 func TestAZoneOfAStoredEstateIsNoNewEstate(t *testing.T) {
 	each(t, func(t *testing.T, o *office) {
 		o.sendList("海试家园", oneCellHeadings+"@东区1栋1单元101,70,赵甲,")

@@ -56,10 +56,12 @@ func floorsDiffer(a, b *int) bool { return a != nil && b != nil && *a != *b }
 type candidate struct {
 	address
 	home *storedHome
+	site string // the road and number that an earlier release left in the room's label
 }
 
 // doorIndex indexes an estate's stored homes by door number. Active homes come before retired ones.
 type doorIndex struct {
+	estate     string // the estate's name in the list
 	byDoor     map[string][]*candidate
 	byBuilding map[[2]string][]*candidate // keyed by building and door number
 	byOwner    map[[2]string][]*candidate // keyed by the HMAC of an owner's name and the door number
@@ -67,8 +69,8 @@ type doorIndex struct {
 	byPrinted  map[string][]*storedHome
 }
 
-func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
-	x := &doorIndex{byDoor: map[string][]*candidate{}, byBuilding: map[[2]string][]*candidate{},
+func indexDoors(estate string, stock *storedEstate, former formerPlaces) *doorIndex {
+	x := &doorIndex{estate: estate, byDoor: map[string][]*candidate{}, byBuilding: map[[2]string][]*candidate{},
 		byOwner: map[[2]string][]*candidate{}, byFloor: map[[2]string]bool{},
 		byPrinted: map[string][]*storedHome{}}
 	var living, retired []*storedHome
@@ -97,7 +99,11 @@ func indexDoors(stock *storedEstate, former formerPlaces) *doorIndex {
 // add puts a stored home into the import's index under the address p. It parses p first, because an earlier release may
 // have stored the stairwell as part of the room number, as in 2门301.
 func (x *doorIndex) add(p rule.Home, h *storedHome) {
-	c := &candidate{readAddress(rule.ParseHome(p.Building, p.Unit, p.Room), h.Floor), h}
+	if p.Unit == "" && strings.Contains(p.Room, "单元") { // the room may hold the rest of the building: 附楼1单元101
+		p = rule.Home{Room: p.Label()}
+	}
+	parsed := rule.ParseAddress(x.estate, p.Building, p.Unit, p.Room)
+	c := &candidate{address: readAddress(parsed.Home, h.Floor), home: h, site: parsed.Site}
 	x.byDoor[c.door] = append(x.byDoor[c.door], c)
 	at := [2]string{dropPhase(c.Building), c.door}
 	x.byBuilding[at] = append(x.byBuilding[at], c)
@@ -114,9 +120,8 @@ func (x *doorIndex) add(p rule.Home, h *storedHome) {
 func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
 	// A complete address means the home that is stored with exactly that printed label, if there is only one, however
 	// the label was parsed then.
-	isWhole := l.at.Building != "" && l.at.Unit != ""
-	if made := x.byPrinted[l.printed]; len(made) == 1 && isWhole && rule.ParseHome("", "", l.printed) == l.place {
-		return []*candidate{{l.at, made[0]}}
+	if made := x.byPrinted[l.printed]; len(made) == 1 && l.isPrintedWhole() {
+		return []*candidate{{address: l.at, home: made[0]}}
 	}
 	near := x.byDoor[l.at.door]
 	if l.at.Building != "" {
@@ -133,6 +138,13 @@ func (x *doorIndex) findCandidates(l *openLine) (found []*candidate) {
 	return found
 }
 
+// isPrintedWhole reports whether the row's printed label alone gives its building, stairwell and room.
+func (l *line) isPrintedWhole() bool {
+	place := l.place
+	place.Building = cmp.Or(l.withoutSite, place.Building)
+	return place.Building != "" && place.Unit != "" && rule.ParseAddress(l.estate, "", "", l.printed).Home == place
+}
+
 // findRespelt returns the index of the candidate home with the same stairwell, floor and door as an imported row,
 // however the room is spelt. It returns -1 if there is none or the match is ambiguous: 1楼1号 could mean either 101 or
 // 1-1.
@@ -146,6 +158,9 @@ func (l *openLine) findRespelt(candidates []*candidate) int {
 }
 
 func (l *openLine) mayMean(c *candidate) bool {
+	if c.site != "" && l.site != "" && !rule.IsSameSite(c.site, l.site) {
+		return false
+	}
 	beside := l.at.sharesStairwell(c.address)
 	if floorsDiffer(l.at.floor, c.floor) { // the floor of a room such as 西户 may have been corrected
 		return beside && c.bare && (l.at.bare || l.door != "")

@@ -50,7 +50,7 @@ func (s *estateImport) identifyLines(former formerPlaces) error {
 	if len(open) == 0 {
 		return nil
 	}
-	n.doors = indexDoors(s.stock, former)
+	n.doors = indexDoors(open[0].estate, s.stock, former)
 	for _, l := range open {
 		var err error
 		if l.candidates, err = s.dropOtherSpaces(l, n.doors.findCandidates(l)); err != nil {

@@ -313,9 +313,10 @@ func (t *tableReader) locateHome(r *record) Row {
 		}
 		place.Building, place.Unit = beside.Building, cmp.Or(place.Unit, beside.Unit)
 		place.Site = beside.Site
+		place.Zone = beside.Zone
 	}
 	row.Building, row.Unit, row.Room = place.Building, place.Unit, place.Room
-	row.Shortened = rule.ShortenBuilding(row.Building)
+	row.Shortened = place.Zone + rule.ShortenBuilding(row.Building)
 	t.addPhase(&row, r.text[phase])
 	t.addSite(&row, place.Site)
 	t.addFloor(&row, r)
@@ -352,7 +353,7 @@ func (t *tableReader) addressOfHome(r *record) string {
 
 // estateBeside returns the estate name for a row of an owners' list that has no estate cell. It uses the estate named
 // in the row's address. It falls back to the worksheet's estate if the address names none, or names the same estate in
-// a longer or shorter form.
+// a longer or shorter form, or begins with a mere part of an estate, such as 北院, that is not stored as an estate.
 func (t *tableReader) estateBeside(r *record) string {
 	for _, said := range []string{t.addressOfHome(r), r.text[room], r.text[building]} {
 		if len(said) < 9 {
@@ -361,6 +362,9 @@ func (t *tableReader) estateBeside(r *record) string {
 		if name := estateOfAddress(said, t.options.Stored); name != "" {
 			if strings.Contains(name, t.place.estate) || strings.Contains(t.place.estate, name) {
 				return cmp.Or(t.place.estate, name)
+			}
+			if t.origin == stated && beginsWithPart(said, name) && !isStored(name, t.options.Stored) {
+				return t.place.estate
 			}
 			return name
 		}

@@ -187,6 +187,13 @@ func estateOfAddress(address string, stored []string) string {
 	return p.estate
 }
 
+// beginsWithPart reports whether an address begins with name, and name is usual for a part of an estate: 北院, 牡丹苑.
+func beginsWithPart(address, name string) bool {
+	return strings.HasPrefix(rule.Compact(address), name) && courtName.MatchString(name)
+}
+
+var courtName = regexp.MustCompile(`^(?:[一二三四五六七八九十0-9]+期|[A-Z0-9东南西北]区)?(?:.[院村]|..?[苑园]|[东南西北前后新老]大院)$`)
+
 var endsInZone = regexp.MustCompile(`[A-Z0-9东南西北]区$`)
 
 var atBuilding = regexp.MustCompile(`(?:第?[0-9A-Za-z一二三四五六七八九十甲乙丙丁]+(?:-[0-9]+)?(?:栋|幢|号楼|#楼|#|座)|` +
