@@ -20,7 +20,8 @@ var (
 	seat = regexp.MustCompile(`^(?:\p{Han}{2,3})?[县市](..)`)
 
 	leadingEnding = regexp.MustCompile(`^(?:` + commonEnding.String() + `)`)
-	leadingPhase  = regexp.MustCompile(`^[0-9` + rule.Numerals + `]+期`)
+	leadingPhase  = regexp.MustCompile(`^\(?[0-9` + rule.Numerals + `]+期`)
+	leadingZone   = regexp.MustCompile(`^\(?[0-9A-Za-z东南西北中前后新老` + rule.Numerals + `]+号?[区院苑片]`)
 	leadingDoor   = regexp.MustCompile(`^[\p{P} ]?(?:[0-9A-Za-z]+|[` + rule.Numerals + `]+)(?:[-#栋幢座]|号楼|单元|号[0-9])`)
 
 	// otherPlace matches the end of the name of a road, a community or an organisation.
@@ -39,10 +40,11 @@ type Estates struct{ all []knownEstate }
 type knownEstate struct {
 	id        string
 	label     string
-	name      Name     // without the buildings or the phase at its end
+	name      Name     // without the buildings, the phase or the bracketed part at its end
 	words     []string // the distinctive words of name, without a city or county before them
-	part      []string // the distinctive words of the buildings or the phase
+	part      Name     // the buildings, the phase or the bracketed part
 	buildings string   // the buildings at the name's end, such as 11-14; empty for none
+	needsPart bool     // the name alone is a larger place's, as 政府大院 is for 工程师楼（政府大院27栋）
 }
 
 // EstateMention is an estate that a text names.
@@ -52,14 +54,36 @@ type EstateMention struct {
 	Fit        NameFit
 }
 
-// Add makes an estate known under a current or former name.
+// Add makes an estate known under a current or former name. A name and the second name in its brackets each name the
+// estate, and so do both together in either order.
 func (e *Estates) Add(id, name string) {
-	known := knownEstate{id: id, label: name, name: ParseName(name)}
-	folded := rule.Fold(name)
-	if m := namePart.FindStringSubmatch(folded); m != nil {
-		if stem := ParseName(strings.TrimSuffix(folded, m[0])); len(stem.telling) > 0 {
+	known := knownEstate{id: id, label: name}
+	split := rule.SplitEstateName(name)
+	first := split.Names[0]
+	if len(split.Names) == 1 {
+		e.addName(known, first, split.Part)
+		return
+	}
+	second := split.Names[1]
+	e.addName(known, first, "")
+	known.needsPart = true
+	for _, text := range []string{second, first + "(" + second + ")", second + "(" + first + ")"} {
+		e.addName(known, text, "")
+	}
+}
+
+// addName adds one name of an estate. part is what stood in its brackets and is no name, such as 东院.
+func (e *Estates) addName(known knownEstate, name, part string) {
+	known.name = ParseName(name)
+	known.part = ParseName(part)
+	whole := name
+	if part != "" {
+		whole += "(" + part + ")"
+	}
+	if m := namePart.FindStringSubmatch(whole); m != nil && len(m[0]) >= len(part) {
+		if stem := ParseName(strings.TrimSuffix(whole, m[0])); len(stem.telling) > 0 {
 			known.name = stem
-			known.part = ParseName(m[0]).telling
+			known.part = ParseName(m[0])
 			known.buildings = m[1]
 		}
 	}
@@ -79,6 +103,7 @@ func (e *Estates) Find(text string) []EstateMention {
 	for i := range e.all {
 		all = append(all, s.findEstate(&e.all[i])...)
 	}
+	slices.SortStableFunc(all, func(a, b EstateMention) int { return cmp.Compare(a.Start, b.Start) })
 	var found []EstateMention
 	for _, m := range all {
 		isBeaten := slices.ContainsFunc(all, func(other EstateMention) bool { return other.beats(m) })
@@ -87,7 +112,6 @@ func (e *Estates) Find(text string) []EstateMention {
 			found = append(found, m)
 		}
 	}
-	slices.SortStableFunc(found, func(a, b EstateMention) int { return cmp.Compare(a.Start, b.Start) })
 	return found
 }
 
@@ -166,7 +190,8 @@ func (s *sentence) readName(e *knownEstate, start int) (EstateMention, bool) {
 		return m, false
 	}
 	// A single building belongs to the door too, so it is left to fitPart.
-	if partEnd, hasPart := s.skipWords(end, e.part); hasPart && len(e.part) > 0 && !isDecimal(e.buildings) {
+	part := e.part.telling
+	if partEnd, hasPart := s.skipWords(end, part); hasPart && len(part) > 0 && !isDecimal(e.buildings) {
 		m.End = s.offsets[partEnd]
 		return m, true
 	}
@@ -203,21 +228,23 @@ func (s *sentence) standsAlone(e *knownEstate, m EstateMention) bool {
 	return isDistinct && !otherPlace.MatchString(words) && !continuesOtherPlace.MatchString(s.text[m.End:])
 }
 
-// fitPart compares the buildings or the phase at the end of the estate's name with the text after a mention. It reports
-// false if that text names another, and lowers the mention's fit if it names none.
+// fitPart compares the buildings, phase or zone at the end of the estate's name with the text after a mention. It
+// reports false if that text names another, and lowers the mention's fit if it names none.
 func (e *knownEstate) fitPart(m *EstateMention, rest string) bool {
-	if len(e.part) == 0 {
+	if len(e.part.telling) == 0 {
 		return true
 	}
-	if e.buildings == "" && leadingPhase.MatchString(rest) {
-		return false
+	for _, kind := range []*regexp.Regexp{leadingPhase, leadingZone} {
+		if kind.MatchString(e.part.text) && kind.MatchString(rest) {
+			return false
+		}
 	}
 	if homes := FindMentions(rest); e.buildings != "" && len(homes) > 0 && leadingDoor.MatchString(rest) {
 		m.Fit = sameBuilding
 		return e.hasBuilding(homes[0].Building)
 	}
 	m.Fit = SimilarName
-	return true
+	return !e.needsPart
 }
 
 func (e *knownEstate) hasBuilding(label string) bool {
