@@ -186,7 +186,7 @@ type Complaint struct {
 	LastMessageBy   string // staff or resident; empty once the case is closed
 	SplitFrom       string // the case from which this one was split
 
-	AboutCommunity bool // the resident says the case is about the community office, which then does not answer it
+	AboutCommunity bool // the case is about the community office, which then neither reads nor answers it
 	DangerAsked    bool // the reporter has yet to answer the question about the danger
 	// DangerLowerable is true while the resident who reported the case may still remove its danger (险情) mark by answering
 	// that the danger is over. This requires that the danger was detected in the report's text, not selected on the form,
@@ -216,13 +216,18 @@ type Complaint struct {
 	// (上门告知).
 	VisitHomeID string
 
-	// Secret (保密) hides the reporter's door from departments too. A secret case is always Anonymous, and a case that is
-	// AboutCommunity is always secret.
+	// Secret (保密) hides the reporter, with her door, from departments and the community. A secret case is always
+	// Anonymous, and a case that is AboutCommunity is always secret.
 	Secret bool
 	// OutwardText and OutwardPlace are what the assigning clerk wrote for departments to read instead of the report with
 	// its reporter hidden. They are encrypted, and empty if the clerk changed nothing.
 	OutwardText  string
 	OutwardPlace string
+	// DangerShowsDoor is true if the reporter's words raised the case's danger, or the street marked it. Only then does
+	// the outward text of a secret case have her door.
+	DangerShowsDoor bool
+	ReportHeld      bool       // the report went straight into a neighbour's case, and the street has not passed it on
+	HeldSince       *time.Time // since when the street has words of a secret reporter to pass on (转交)
 }
 
 // NeedsVisit reports whether staff must visit the reporter at home to pass on the case's answer. This is so if the case
@@ -329,6 +334,9 @@ type ComplaintStep struct {
 	CorrectedAt *time.Time
 	TypedOffice string     // the office of ActorID, if it entered the step for a department without an account
 	WithdrawnAt *time.Time // when the street withdrew this answer
+
+	Held        bool   // a secret reporter wrote Words, and the street has not passed them on (转交)
+	OutwardText string // what the street wrote for others to read in place of the reporter's Words; encrypted
 }
 
 // Steps that are recorded in a case's history but are not transitions of its state machine.
@@ -357,6 +365,10 @@ const (
 	StepSummarize complaint.Step = "summarize" // a clerk summarises a report without text
 	StepTell      complaint.Step = "tell"      // the reporter was informed of the answer or refusal
 	StepUnreached complaint.Step = "unreached" // the office has given up phoning the reporter
+
+	StepMarkSecret complaint.Step = "mark-secret" // the street makes the case secret, or marks it as about the community
+	StepPassOn     complaint.Step = "pass-on"     // the street passes a hidden reporter's words on, or edits them
+	StepRecall     complaint.Step = "recall"      // the street takes a case about the community away from it
 )
 
 // Steps by which staff correct a mistake in handling a case.

@@ -364,6 +364,8 @@ staff_tasks:
       - {id: get-staff-complaints-id-files-file_id, summary: 下载诉求的照片或录音}
       - {id: post-staff-complaints-id-reveal, summary: 查看诉求的原文和联系方式（留记录）}
       - {id: post-staff-complaints-id-summary, summary: 用一句话记下只有录音或照片的诉求}
+      - {id: post-staff-complaints-id-mark-secret, summary: 改为保密，或者标为对社区的意见}
+      - {id: post-staff-complaints-id-pass-on, summary: 修改对外文字，转交保密反映人的话}
       - {id: post-staff-complaints-id-mark-danger, summary: 标为险情，或者确认待听、待看的不是险情}
       - {id: post-staff-complaints-id-lift-danger, summary: 解除险情}
       - {id: post-staff-complaints-id-refuse, summary: 不予受理，并说明依据}

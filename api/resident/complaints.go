@@ -105,8 +105,8 @@ type ReportBody struct {
 	Contact        string       `json:"contact,omitempty" enum:"@contact" default:"none" doc:"how departments may contact the reporter; with none, they do not learn who filed the case"`
 	Danger         model.Danger `json:"danger,omitempty" enum:"@danger"`
 	Phone          string       `json:"phone,omitempty" maxLength:"40" doc:"if contact is phone: the number to call; if omitted, the account's number is used"`
-	Secret         bool         `json:"secret,omitempty" doc:"true asks for secrecy (保密): departments get no name, number or door of the reporter, whatever contact says. The text may ask for it too"`
-	AboutCommunity bool         `json:"about_community,omitempty" doc:"true marks the case as being about the community office. The case is then secret, also from the community, which does not answer it"`
+	Secret         bool         `json:"secret,omitempty" doc:"true asks for secrecy (保密): departments and the community get no name, number or door of the reporter, whatever contact says. The text may ask for it too"`
+	AboutCommunity bool         `json:"about_community,omitempty" doc:"true marks the case as being about the community office. The case is then secret, and the community cannot open it"`
 }
 
 func (b ReportBody) toFiling() complaints.Filing {

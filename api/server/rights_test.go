@@ -735,6 +735,8 @@ var who = map[string]string{
 	"POST /api/v1/staff/complaints/{id}/contact":                                      "street community department",
 	"POST /api/v1/staff/complaints/{id}/extend":                                       "street community department",
 	"POST /api/v1/staff/complaints/{id}/answer":                                       "street community department",
+	"POST /api/v1/staff/complaints/{id}/mark-secret":                                  "street",
+	"POST /api/v1/staff/complaints/{id}/pass-on":                                      "street",
 	"POST /api/v1/staff/complaints/{id}/summary":                                      "street community department",
 	"POST /api/v1/staff/complaints/{id}/tell":                                         "street community",
 	"POST /api/v1/staff/complaints/{id}/call-back":                                    "street community",

@@ -383,7 +383,7 @@ func caseWords() map[string]WordList {
 			{"message", "留言"}, {"transfer", "转交其他街道"}, {"split", "拆分"}, {"unmerge", "撤销并案"},
 			{"withdraw-answer", "撤回答复"}, {"record-reply", "登记部门答复"}, {"handover", "打印交办单"},
 			{"direct-answer", "直接答复"}, {"rule-out-danger", "确认不是险情"}, {"summarize", "记录事项"},
-			{"absorb", "合并同一件事"},
+			{"absorb", "合并同一件事"}, {"mark-secret", "改为保密"}, {"pass-on", "转交"},
 		}),
 		"unchecked_kind": listOf([]word[model.UncheckedKind]{{model.UncheckedVoice, "待听"}, {model.UncheckedPhotos, "待看"}}),
 		"danger_answer": listOf([]word[complaints.DangerAnswer]{
@@ -397,7 +397,8 @@ func caseWords() map[string]WordList {
 			{complaints.WorkMine, "待办理"}, {complaints.WorkDueToday, "今天到期"}, {complaints.WorkOverdue, "超期"},
 			{complaints.WorkReturned, "退回的"}, {complaints.WorkReopened, "重办的"}, {complaints.WorkDanger, "险情"},
 			{complaints.WorkJoint, "提交联席会议的"}, {complaints.WorkUnchecked, "待听、待看"},
-			{complaints.WorkUntold, "待告知"}, {complaints.WorkOpen, "在办的"}, {complaints.WorkMergeable, "可以合并的"},
+			{complaints.WorkUntold, "待告知"}, {complaints.WorkHeld, "待转交"},
+			{complaints.WorkOpen, "在办的"}, {complaints.WorkMergeable, "可以合并的"},
 		}),
 		"complaint_channel": listOf([]word[model.CaseChannel]{
 			{model.ByMiniProgram, "微信"}, {model.ByCall, "来电"}, {model.ByWalkIn, "来访"},

@@ -62,7 +62,7 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 			return err
 		}
 	}
-	if audienceOf(caller, c) == accusedCommunity {
+	if checkKnowsReporter(caller, c) != nil {
 		o.Allowed = slices.DeleteFunc(o.Allowed, func(step complaint.Step) bool { return step == complaint.CallBack })
 	}
 	if c.AwaitsCheck() {
@@ -78,7 +78,7 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 	if err := s.addContractors(db, caller, o); err != nil {
 		return err
 	}
-	o.offer(string(model.StepSummarize), o.Wordless && checkNotAboutCaller(caller, c) == nil)
+	o.offer(string(model.StepSummarize), o.Wordless && checkKnowsReporter(caller, c) == nil)
 	o.offer("direct-answer", isFreeToAnswer(caller, c) && o.StreetOnly == "")
 	if o.WithoutAccount, err = listPaperHandlers(db, c); err != nil {
 		return err
@@ -86,9 +86,11 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 	if !caller.May(model.ConductCases) {
 		return s.offerMerges(db, caller, o, chain)
 	}
-	if err := s.addOutward(db, o); err != nil {
+	if err := s.addForStreet(db, caller, o, chain.handled()); err != nil {
 		return err
 	}
+	o.offer(string(model.StepMarkSecret), !c.AboutCommunity && c.Words != "")
+	o.offer(string(model.StepPassOn), c.Anonymous && c.Words != "")
 	o.offer("record-reply", slices.ContainsFunc(o.WithoutAccount, func(h PaperHandler) bool { return !h.Answered }))
 	o.offer("handover", c.Status.IsAssigned() && (c.DepartmentCode != model.StreetDepartment || len(o.WithoutAccount) > 0))
 	o.offer("transfer", c.Status.Open() && hasOtherStreets && c.OutsideRecordID == "")
@@ -101,6 +103,22 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 		o.Community, _, err = findAssignableCommunity(db, c)
 	}
 	return err
+}
+
+// addForStreet adds the outward texts and, in a danger, the reporters' homes to a case and to those merged into it.
+func (s *Service) addForStreet(db *gorm.DB, caller model.Caller, o *CaseView, handled *model.Complaint) (err error) {
+	if err := s.addOutward(db, o); err != nil {
+		return err
+	}
+	if o.ReporterHomes, err = s.listReporterHomes(db, caller, &o.Complaint, handled); err != nil {
+		return err
+	}
+	for i := range o.Merged {
+		if err := s.addForStreet(db, caller, &o.Merged[i], handled); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 const relatedCases = `SELECT c.*, 'merged_into' AS relation FROM complaints c WHERE id = ?

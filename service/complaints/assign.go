@@ -19,7 +19,7 @@ import (
 func (d *runningStep) assignCase() error {
 	c := d.c
 	dueBefore := c.DueAt
-	if err := d.editOutward(); err != nil {
+	if err := d.passOnReport(); err != nil {
 		return err
 	}
 	if d.act.Category != "" && d.act.Category != c.CategoryCode {

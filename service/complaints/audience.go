@@ -16,11 +16,12 @@ import (
 type audience int
 
 const (
-	// insiders read the reporter's own words: she, the street, and the community unless the case is about it.
+	// insiders read the reporter's own words: she, the street, and the community unless the case is secret.
 	insiders audience = iota
-	// departments get no name or number of an anonymous case, nor the reporter's door if it is secret.
+	// departments get no name or number of an anonymous case, nor the reporter's door if it is secret. A community
+	// reads a secret case as they do.
 	departments
-	// accusedCommunity reads a case about itself as a department does.
+	// accusedCommunity cannot open a case about itself. Elsewhere it gets no door of that reporter, even in a danger.
 	accusedCommunity
 	// outsiders, who are contractors and neighbours, get no name, number or door of any case.
 	outsiders
@@ -34,6 +35,8 @@ func audienceOf(caller model.Caller, c *model.Complaint) audience {
 		return departments
 	case caller.Role == model.RoleCommunity && c.AboutCommunity:
 		return accusedCommunity
+	case caller.Role == model.RoleCommunity && c.Secret:
+		return departments
 	}
 	return insiders
 }
@@ -47,7 +50,7 @@ func (a audience) chooseDoorRule(c *model.Complaint) doorRule {
 	switch {
 	case a == outsiders:
 		return hideAllDoors
-	case c.Secret && c.Danger == model.NoDanger:
+	case a == accusedCommunity, hidesDoor(c):
 		return hideOwnDoor
 	}
 	return keepDoors
@@ -83,7 +86,7 @@ func (s *Service) readRedactions(db *gorm.DB, cases []model.Complaint,
 	all := map[string]redaction{}
 	for _, c := range denied {
 		homes := slices.Concat(bound[c.ResidentID], visited[c.VisitHomeID])
-		if all[c.ID], err = s.newRedaction(c, audienceFor(c), homes); err != nil {
+		if all[c.ID], err = s.newRedaction(db, c, audienceFor(c), homes); err != nil {
 			return nil, err
 		}
 	}
@@ -91,7 +94,8 @@ func (s *Service) readRedactions(db *gorm.DB, cases []model.Complaint,
 }
 
 // newRedaction returns what hides the reporter of a case, who has the given homes, from an audience.
-func (s *Service) newRedaction(c *model.Complaint, a audience, homes []registry.HomeNames) (redaction, error) {
+func (s *Service) newRedaction(db *gorm.DB, c *model.Complaint, a audience,
+	homes []registry.HomeNames) (redaction, error) {
 	r := redaction{hidesPerson: true, doors: a.chooseDoorRule(c)}
 	name, _, err := s.decryptContact(c)
 	if err != nil {
@@ -110,39 +114,16 @@ func (s *Service) newRedaction(c *model.Complaint, a audience, homes []registry.
 		r.knowsHome = r.knowsHome || home.EstateID == c.EstateID
 	}
 	r.knowsHome = r.knowsHome && !hasOddDoor
-	own, err := s.decryptMatter(c)
-	r.learnFrom(own.words + "\n" + own.summary + "\n" + own.place)
-	return r, err
-}
-
-// readStepRedaction returns what must be hidden from the caller in the steps of a case. A step may name the reporter of
-// any case that is merged into it, and repeat what she wrote in a message.
-func (s *Service) readStepRedaction(db *gorm.DB, caller model.Caller, c *model.Complaint) (all redaction, _ error) {
-	if caller.Role == model.RoleStreet {
-		return all, nil
+	for { // A case that was split off has the reporter of the original, with all that she wrote there.
+		own, err := s.decryptMatter(c)
+		r.learnFrom(own.words + "\n" + own.summary + "\n" + own.place)
+		if err != nil || c.SplitFrom == "" {
+			return r, err
+		}
+		if c, err = readCase(db, c.SplitFrom); err != nil {
+			return r, err
+		}
 	}
-	merged, err := listAllMerged(db, c.ID)
-	if err != nil {
-		return all, err
-	}
-	cases := append(merged, *c)
-	redactions, err := s.readRedactions(db, cases, readerOf(caller))
-	if err != nil || len(redactions) == 0 {
-		return all, err
-	}
-	later, err := s.readLaterTexts(db, cases)
-	if err != nil {
-		return all, err
-	}
-	for _, one := range cases {
-		r := redactions[one.ID]
-		r.learnFrom(strings.Join(later[one.ID], "\n"))
-		all.include(r)
-	}
-	if caller.Role == model.RoleCommunity && all.doors == hideOwnDoor {
-		all.doors = hideAllDoors // Or it could write some doors in a message, and see which one is hidden.
-	}
-	return all, nil
 }
 
 // readerOf returns a function that says to which audience of a case the caller belongs.

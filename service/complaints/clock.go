@@ -147,6 +147,10 @@ func (s *Service) Alerts(ctx context.Context, caller model.Caller, kind model.Al
 			isGiven + ")"
 		args = append(args, caller.Department, proposalStates)
 	}
+	if caller.Role == model.RoleCommunity {
+		from += " AND a.complaint_id NOT IN (" + keptFromCommunity + ")"
+		args = append(args, access.Area(caller.AreaCode))
+	}
 	db := s.DB.Read(ctx)
 	alerts, total, err := store.Page[AlertedCase](db, store.List{
 		Of: "alerts", Columns: "a.*", From: from, Order: "a.at DESC, a.complaint_id", Args: args,

@@ -71,16 +71,6 @@ func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
 	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.AboutCommunity }), err
 }
 
-// checkNotAboutCaller returns fault.ErrForbidden if the caller is community (社区) staff and the case is a complaint
-// about the community itself. It keeps those staff from summarising such a complaint, and from all that needs the
-// complainant's identity: calls to her, and mediation.
-func checkNotAboutCaller(caller model.Caller, c *model.Complaint) error {
-	if caller.Role == model.RoleCommunity && c.AboutCommunity {
-		return fault.ErrForbidden
-	}
-	return nil
-}
-
 func (d *runningStep) giveToCommunity() error {
 	community, refusal, err := findAssignableCommunity(d.tx, d.c)
 	if err != nil {
@@ -94,11 +84,11 @@ func (d *runningStep) giveToCommunity() error {
 }
 
 // checkCommunityStep returns fault.ErrForbidden if community staff try an action reserved for the case's handler
-// (承办单位), such as answering, when the case is not assigned to their community. Nor do they call back (回访) somebody
-// who complained about them.
+// (承办单位), such as answering, when the case is not assigned to their community. Nor do they call back (回访) a secret
+// reporter.
 func (d *runningStep) checkCommunityStep() error {
-	if d.act.Step == complaint.CallBack {
-		return checkNotAboutCaller(d.caller, d.c)
+	if d.act.Step == complaint.CallBack && d.caller.Kind == model.StaffSession {
+		return checkKnowsReporter(d.caller, d.c)
 	}
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
 	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {

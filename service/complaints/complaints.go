@@ -5,7 +5,6 @@ package complaints
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -25,7 +24,6 @@ import (
 	"gongdi/service/registry/address"
 	"gongdi/service/support/audit"
 	"gongdi/service/support/calendar"
-	"gongdi/service/support/identity"
 )
 
 // Service files, routes and tracks residents' cases (诉求).
@@ -171,6 +169,8 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	setDeadlines(c, cal)
 	c.FirstDueAt = c.DueAt
 	c.FiledDanger = c.Danger
+	c.DangerShowsDoor = c.Danger != model.NoDanger
+	holdReport(c, f.Words)
 	if isUrgent(c) {
 		c.DangerAsked = caller.Kind == model.ResidentSession
 	}
@@ -258,7 +258,11 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 		c.FiledBy = caller.ID
 		c.Anonymous = f.remark != nil
 	}
-	if f.Secret || f.AboutCommunity || slices.ContainsFunc([]string{f.Words, f.Place, f.Name}, asksForSecrecy) {
+	isSecret := f.Secret || slices.ContainsFunc([]string{f.Words, f.Place, f.Name}, asksForSecrecy)
+	if isSecret || f.Channel == model.ByHotline { // Nobody may have been asked whether it is about the community.
+		c.AboutCommunity = c.AboutCommunity || complaint.AccusesCommunity(f.Words)
+	}
+	if isSecret || c.AboutCommunity {
 		setSecret(c)
 	}
 	c.ContactName = s.Vault.Encrypt(contactName, f.Name)
@@ -273,13 +277,9 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 	if !f.SharePhone {
 		return nil
 	}
-	resident, err := identity.FindResident(tx, caller.ID)
+	phone, err := s.readAccountPhone(tx, caller.ID)
 	if err != nil {
 		return err
-	}
-	phone, err := s.Vault.Decrypt(residentPhone, resident.Phone)
-	if err != nil {
-		return fmt.Errorf("read a resident's phone: %w", err)
 	}
 	c.ContactPhone = s.Vault.Encrypt(contactPhone, phone)
 	return nil

@@ -52,13 +52,14 @@ func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
 func newConcern(c, handled *model.Complaint) model.LiftConcern {
 	hasAnswer := handled.AnsweredAt != nil && !handled.AnsweredAt.Before(c.FiledAt)
 	isWithDepartment := handled.Status.IsAssigned() && !model.IsCommunityHandler(handled.DepartmentCode)
+	isKept := handled.Secret && !isGivenToCommunity(handled)
 	hasDanger := handled.Danger != model.NoDanger || handled.SuspectedDanger != model.NoDanger
 	return model.LiftConcern{
 		CaseID: c.ID, PlanID: c.LiftPlanID, ResidentID: c.ResidentID, HandledAs: handled.ID, DueAt: handled.DueAt,
 		FiledAt:      c.FiledAt,
 		IsUnanswered: handled.Status.Open() && !hasAnswer,
 		IsRefused:    handled.Status == complaint.Refused,
-		IsForStreet:  isWithDepartment || hasDanger || handled.AboutCommunity,
+		IsForStreet:  isWithDepartment || hasDanger || isKept,
 	}
 }
 
@@ -70,6 +71,9 @@ func (s *Service) RevealConcern(ctx context.Context, caller model.Caller,
 	c, err := readCase(db, concern.CaseID)
 	if err != nil {
 		return "", "", err
+	}
+	if left, err := dropKept(db, caller, []model.Complaint{*c}); err != nil || len(left) == 0 {
+		return "保密件，由街道办理", "", err
 	}
 	m, err := s.readMatter(db, c, audienceOf(caller, c))
 	return redactReporter(m.words, redaction{}), m.place, err

@@ -136,6 +136,8 @@ func (d *runningStep) addResidentMessage(m Message) error {
 		return errTooManyMessages
 	}
 	c.SuspectedDanger = pickDanger(suspected, c.SuspectedDanger)
+	isBareAnswer := m.Answer != "" && strings.TrimSpace(m.Text) == ""
+	d.goesOnAtOnce = danger != model.NoDanger || isBareAnswer
 	if err := d.saveMessage(); err != nil {
 		return err
 	}
@@ -173,6 +175,9 @@ func (d *runningStep) countRecentAdditions(history []model.ComplaintStep) int {
 // resident. The community office is notified if it has written to the resident. If the case reports a danger (险情), all
 // three are notified.
 func (d *runningStep) notifyOfAddition(history []model.ComplaintStep) error {
+	if d.step.Held { // saveStep has told the street.
+		return nil
+	}
 	c := d.chain.handled()
 	hasAsked := func(office string) bool {
 		return slices.ContainsFunc(history, func(step model.ComplaintStep) bool {
@@ -204,20 +209,21 @@ func (s *Service) readAdditions(db *gorm.DB, caller model.Caller, c *model.Compl
 	if err != nil {
 		return nil, err
 	}
-	r, err := s.readStepRedaction(db, caller, c)
-	if err != nil {
-		return nil, err
+	read := s.decryptStep
+	if audienceOf(caller, c).isDenied(c) {
+		filter, err := s.newStepFilter(db, caller, c, nil)
+		if err != nil {
+			return nil, err
+		}
+		read = filter.read
 	}
 	for _, step := range history {
 		if !isAddition(step) || step.Words == "" {
 			continue
 		}
-		text, err := s.Vault.Decrypt(stepWords, step.Words)
+		text, err := read(&step)
 		if err != nil {
-			return nil, fmt.Errorf("read a message of case %s: %w", c.ID, err)
-		}
-		if audienceOf(caller, c).isDenied(c) {
-			text = redactReporter(text, r)
+			return nil, err
 		}
 		texts = append(texts, text)
 	}

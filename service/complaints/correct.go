@@ -25,7 +25,10 @@ func readCaseInArea(db *gorm.DB, caller model.Caller, id string) (*model.Complai
 	if err != nil {
 		return nil, err
 	}
-	return c, registry.CheckArea(caller, c.AreaCode)
+	if err := registry.CheckArea(caller, c.AreaCode); err != nil {
+		return nil, err
+	}
+	return c, checkNotKept(db, caller, c)
 }
 
 // CaseRecord returns the fields of a case that staff can correct (更正). The estate and place are always among them. The
@@ -37,7 +40,7 @@ func (s *Service) CaseRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 		return nil, err
 	}
 	if audienceOf(caller, c) != insiders {
-		return &corrections.Record{Final: aboutCommunityWords + "，请由街道更正", OwnHistory: true}, nil
+		return &corrections.Record{Final: "这是保密件，请由街道更正", OwnHistory: true}, nil
 	}
 	var estates []corrections.Choice
 	if err := db.Raw(estateChoices, access.Area(caller.AreaCode), c.EstateID).Scan(&estates).Error; err != nil {
@@ -165,6 +168,9 @@ func (s *Service) notifyOfficeOfCorrection(tx *gorm.DB, before, c *model.Complai
 	if err := s.notifyOf(tx, c, to, n, s.Now()); err != nil || before.AreaCode == c.AreaCode {
 		return err
 	}
+	if isKept, err := isKeptFromCommunity(tx, before); err != nil || isKept {
+		return err
+	}
 	n.AboutType = "former_complaint" // The former community can no longer open the case.
 	return messages.NotifyCommunity(tx, before.AreaCode, n, s.Now())
 }
@@ -181,7 +187,7 @@ func (s *Service) MediationRecord(db *gorm.DB, caller model.Caller, id string) (
 	if err != nil {
 		return nil, err
 	}
-	if err := checkNotAboutCaller(caller, c); err != nil {
+	if err := checkKnowsReporter(caller, c); err != nil {
 		return nil, err
 	}
 	if m.FollowedAt != nil {

@@ -33,11 +33,11 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	if err != nil {
 		return nil, err
 	}
-	hidden, err := s.readStepRedaction(db, caller, c)
+	filter, err := s.newStepFilter(db, caller, c, []model.ComplaintStep{*step})
 	if err != nil {
 		return nil, err
 	}
-	isRedacted := mustRedactStep(caller, c, step.Step, hidden)
+	isRedacted := filter.filters(step)
 	switch {
 	case step.ActorKind != string(model.StaffSession) || step.Step == model.StepFiled:
 		return &corrections.Record{Final: "只有工作人员填写的办理内容可以更正", OwnHistory: isRedacted}, nil
@@ -51,13 +51,13 @@ func (s *Service) StepRecord(db *gorm.DB, caller model.Caller, id string) (*corr
 	}
 	text := corrections.Text("text", "办理内容", &step.Words, wordsMost).Encrypted(stepWords)
 	if isRedacted {
-		text = text.Masked(func(words string) string { return redactReporter(words, hidden) }).
+		text = text.Masked(filter.staff.apply).
 			Checked("请完整填写，不能带 "+redacted, func(words string) (string, bool) {
 				return words, !strings.Contains(words, redacted)
 			})
 	}
 	r := &corrections.Record{Row: step, Audited: c, Final: explainFinal(c), Note: "办理状态、时间和期限不变。",
-		OwnHistory: hidden.hidesPerson,
+		OwnHistory: filter.hidden.hidesPerson,
 		Fields:     []corrections.Field{text, corrections.Files("files", "照片", FilesOfStep(id)).Optional()},
 		Apply:      func(corrections.Correction) error { return s.applyStepCorrection(db, c, step) },
 	}

@@ -82,6 +82,7 @@ func setDanger(c *model.Complaint, kind model.Danger, at time.Time, cal term.Cal
 			scheduleRobot(c, at)
 		}
 	}
+	c.DangerShowsDoor = c.DangerShowsDoor && c.Danger != model.NoDanger // An earlier danger's door does not return.
 	c.Danger = kind
 	renewTerm(c, at, cal)
 	return true
@@ -94,6 +95,7 @@ func clearDanger(c *model.Complaint) {
 	c.DangerDueAt = nil
 	c.DangerAsked = false
 	c.DangerLowerable = false
+	c.DangerShowsDoor = false
 }
 
 func earlierOf(a, b time.Time) time.Time {
@@ -155,7 +157,15 @@ func (d *runningStep) markDanger(kind model.Danger, origin, words string) error 
 			return err
 		}
 	}
-	if !setDanger(d.c, kind, d.at, cal) {
+	isChanged := setDanger(d.c, kind, d.at, cal)
+	if d.mayShowDoor() && !d.c.DangerShowsDoor {
+		isChanged = isChanged || d.c.Secret
+		d.c.DangerShowsDoor = true
+		if err := d.updateCase(d.tx, d.c); err != nil {
+			return err
+		}
+	}
+	if !isChanged {
 		// Confirming a danger that came with a merge makes it the case's own, so that it outlasts the merge.
 		history, err := readHistory(d.tx, d.c.ID)
 		if err != nil || !isMergedDanger(findLastStep(history, model.StepMarkDanger)) {
@@ -202,6 +212,9 @@ func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 		d.act.Danger = readDanger(d.act.Words, d.at)
 		d.c.DangerAsked = d.act.Danger != model.NoDanger
 	}
+	if d.act.Step == complaint.Reopen {
+		d.goesOnAtOnce = readDanger(d.act.Words, d.at) != model.NoDanger
+	}
 	if d.act.Danger == model.NoDanger {
 		return false, nil
 	}
@@ -211,7 +224,9 @@ func (d *runningStep) setDangerOfStep() (changed bool, _ error) {
 	if !d.c.Status.Open() {
 		return false, fault.InvalidField("body.danger", "“"+StepWords[d.act.Step]+"”时不能标为险情")
 	}
-	return setDanger(d.c, d.act.Danger, d.at, d.cal), nil
+	changed = setDanger(d.c, d.act.Danger, d.at, d.cal)
+	d.c.DangerShowsDoor = d.c.DangerShowsDoor || d.mayShowDoor()
+	return changed, nil
 }
 
 // markNeighboursDanger marks a case as a danger (险情) on the word of a neighbour who joins it (我也遇到). Each resident can

@@ -31,8 +31,8 @@ func isFreeToAnswer(caller model.Caller, c *model.Complaint) bool {
 // explainStreetOnly). It is also false if, for example, a hotline ticket was merged directly into c. It does not follow
 // longer chains of merges.
 const isOrdinary = `c.danger = '' AND c.suspected_danger = '' AND c.came_by <> 'hotline_12345' AND c.reopened = 0
-AND c.about_community = 0 AND NOT EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id
-AND (m.suspected_danger <> '' OR m.came_by = 'hotline_12345' OR m.reopened > 0 OR m.about_community = 1))`
+AND c.secret = 0 AND NOT EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id
+AND (m.suspected_danger <> '' OR m.came_by = 'hotline_12345' OR m.reopened > 0 OR m.secret = 1))`
 
 // explainStreetOnly returns the message that explains why a community may not answer a case directly, or "" if it may.
 // The answer would also close the cases merged into this one, so they are checked too.
@@ -56,8 +56,8 @@ func explainStreetOnly(db *gorm.DB, c *model.Complaint) (string, error) {
 			return "涉及12345工单" + refusal, nil
 		case one.Reopened > 0:
 			return "居民要求过重办" + refusal, nil
-		case one.AboutCommunity:
-			return aboutCommunityWords + refusal, nil
+		case one.Secret:
+			return "涉及保密件" + refusal, nil
 		}
 	}
 	return "", nil

@@ -7,7 +7,7 @@ import "gongdi/internal/store"
 var (
 	EraseCase = store.EmptyColumns("complaints", "resident_id", "words", "place", "rating_words", "contact_name",
 		"contact_phone", "summary", "visit_home_id", "outward_text", "outward_place")
-	EraseStepText   = store.EmptyColumns("complaint_steps", "words")
+	EraseStepText   = store.EmptyColumns("complaint_steps", "words", "outward_text")
 	EraseStepAuthor = store.EmptyColumns("complaint_steps", "actor_id", "actor_name")
 	EraseJoinText   = store.EmptyColumns("complaint_joins", "rating_words").By("complaint_id")
 	UnlinkJoins     = store.UnlinkColumn("complaint_joins", "complaint_id", "resident_id")

@@ -83,15 +83,15 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 
 // readOutwardAnswer decrypts an answer to a case, and hides in it what departments may not read.
 func (s *Service) readOutwardAnswer(db *gorm.DB, c *model.Complaint, encrypted string) (string, error) {
-	answer, err := s.Vault.Decrypt(stepWords, encrypted)
-	if err != nil || answer == "" {
-		return "", err
+	if encrypted == "" {
+		return "", nil
 	}
-	r, err := s.readStepRedaction(db, model.Caller{Kind: model.StaffSession, Role: model.RoleDepartment}, c)
+	answer := model.ComplaintStep{ComplaintID: c.ID, Words: encrypted}
+	filter, err := s.newStepFilter(db, anyDepartment, c, []model.ComplaintStep{answer})
 	if err != nil {
 		return "", err
 	}
-	return redactReporter(answer, r), nil
+	return filter.read(&answer)
 }
 
 func (s *Service) newCaseLine(db *gorm.DB, c *ListedCase, m matter, answer string) (document.CaseLine, error) {

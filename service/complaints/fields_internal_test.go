@@ -31,7 +31,7 @@ var caseForNeighbours = fieldTable{
 		DangerDueAt MergedDueAt RobotAfter RobotProblem ProposedCategory CloseCategory FiledDanger SuspectedDanger
 		LastMessageBy SplitFrom AboutCommunity DangerAsked DangerLowerable RatedDepartment LateDepartment LiftPlanID
 		OutsideRecordID SurveyID ResponseID HasConcernTerm VoteClosesAt Unchecked Summary UntoldSince VisitHomeID Secret
-		OutwardText OutwardPlace`,
+		OutwardText OutwardPlace DangerShowsDoor ReportHeld HeldSince`,
 }
 
 var rowForNeighbours = fieldTable{
@@ -44,12 +44,13 @@ var viewForNeighbours = fieldTable{
 	kept: `Estate Street CategoryName Handlers Joined Numbers Telephone`,
 	own:  `Complaint Where Allowed Joins Steps`,
 	dropped: `Said Contact Phone RatingSaid Files Actions Related WithoutAccount Question Host OwnCaseID Merged Community
-		StreetOnly Wordless SummarySaid Gist Subject Untold Contractors ContractorText Outward ComplexDays`,
+		StreetOnly Wordless SummarySaid Gist Subject Untold Contractors ContractorText Outward ComplexDays
+		ReporterHomes`,
 }
 
 var stepForNeighbours = fieldTable{
 	kept:    `ID Step Status Detail At CorrectedAt ActorKind ActorName TypedOffice DepartmentName`,
-	dropped: `ComplaintID Number ActorID DepartmentCode Words OpenToResident WithdrawnAt`,
+	dropped: `ComplaintID Number ActorID DepartmentCode Words OpenToResident WithdrawnAt Held OutwardText`,
 }
 
 var answerForNeighbours = fieldTable{
@@ -70,7 +71,7 @@ var caseInSplit = fieldTable{
 		MergedInto Ticket Alerts NextAt DaysTaken UpdatedAt DangerAt DangerDueAt MergedDueAt RobotAfter RobotProblem
 		ProposedCategory CloseCategory FiledDanger SuspectedDanger LastMessageBy DangerAsked DangerLowerable
 		RatedDepartment LateDepartment LiftPlanID OutsideRecordID SurveyID ResponseID HasConcernTerm VoteClosesAt Unchecked
-		Summary UntoldSince OutwardText`,
+		Summary UntoldSince OutwardText DangerShowsDoor ReportHeld HeldSince`,
 }
 
 func TestEveryFieldIsAllowedOrDeniedToNeighbours(t *testing.T) {

@@ -166,6 +166,9 @@ func (parts caseParts) get(code string) *caseCounts {
 func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by GroupBy) ([]Figures, error) {
 	db := s.DB.Read(ctx)
 	q := s.newQuery(caller, f, statisticsIndex)
+	if f.Query != "" { // A count would tell what a case says.
+		q.matchReadable(caller)
+	}
 	if err := s.matchWords(db, caller, q, f.Query); err != nil {
 		return nil, err
 	}
@@ -183,6 +186,11 @@ func (s *Service) Figures(ctx context.Context, caller model.Caller, f Filter, by
 		parts.get(cmp.Or(g.RatedPart, g.Part)).addRatings(g)
 		whole.addGroup(g)
 		whole.addRatings(g)
+	}
+	if by == ByCommunity || caller.Role == model.RoleCommunity {
+		if err := s.dropSecretCalls(db, q, by, parts, whole); err != nil {
+			return nil, err
+		}
 	}
 	if by == ByDepartment && whole.Returned+whole.Reopened > 0 {
 		if err := s.attributeReturnsAndReopenings(db, q, parts); err != nil {

@@ -28,6 +28,7 @@ const (
 	WorkDanger    Work = "danger"
 	WorkUnchecked Work = "unchecked" // reports without text that staff must listen to or look at (待听、待看)
 	WorkUntold    Work = "untold"    // closed cases whose reporter must still be telephoned
+	WorkHeld      Work = "held"      // secret cases with words that the street must pass on (转交)
 	WorkOpen      Work = "open"
 	WorkMergeable Work = "mergeable" // open cases that the caller may merge
 )
@@ -136,20 +137,16 @@ func (s *Service) newQuery(caller model.Caller, f Filter, index string) *caseQue
 		q.where("c.resident_id IN (SELECT b.resident_id FROM "+registry.ActiveBindings+" b WHERE b.property_id = ?)",
 			s.Now(), f.PropertyID)
 		if caller.Role == model.RoleCommunity {
-			q.where("c.about_community = 0")
+			q.where("c.secret = 0")
 		}
 	}
 	return q
 }
 
-// newListQuery builds the query for a list of cases (诉求). It is newQuery with one addition: a department's account sees
-// only the cases that its department has been given to lead or to help with (协办), and its dangers.
+// newListQuery builds the query for a list of cases (诉求). It is newQuery for the cases that the caller may read.
 func (s *Service) newListQuery(caller model.Caller, f Filter) *caseQuery {
 	q := s.newQuery(caller, f, listIndex)
-	if caller.Role == model.RoleDepartment {
-		q.where("(c.department_code = ? AND "+isGiven+" OR "+handledBy+" AND lead_part = 0))",
-			caller.Department, proposalStates, caller.Department)
-	}
+	q.matchReadable(caller)
 	return q
 }
 
@@ -175,7 +172,7 @@ func (q *caseQuery) matchCommunityWork() {
 	q.where("c.status IN ?", slices.Concat(unassigned, handlersStates, over))
 	q.where("(c.status NOT IN ? OR "+isOrdinary+")", unassigned)
 	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
-	q.where("c.about_community = 0")
+	q.where("(c.status NOT IN ? OR c.secret = 0)", over)
 }
 
 // matchMergeable narrows a query for open cases to those that the caller may merge (并案). It is the SQL counterpart of
@@ -199,8 +196,13 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 		q.index = "complaints_untold"
 		q.where(isUntold)
 		if caller.Role == model.RoleCommunity {
-			q.where("c.about_community = 0")
+			q.where("c.secret = 0")
 		}
+		return
+	}
+	if work == WorkHeld {
+		q.index = "complaints_held"
+		q.where("c.held_since IS NOT NULL AND ?", caller.Role == model.RoleStreet)
 		return
 	}
 	q.where("c.status IN ?", openStates())
@@ -231,6 +233,6 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 		q.where("c.unchecked_count > 0 AND c.danger = ''")
 	case WorkMergeable:
 		q.matchMergeable(caller)
-	case AllWork, WorkOpen, WorkUntold:
+	case AllWork, WorkOpen, WorkUntold, WorkHeld:
 	}
 }

@@ -58,8 +58,12 @@ type TicketFiled struct {
 	Label      string           `json:"category_label"`
 	Department TicketDepartment `json:"department"`
 	DueAt      time.Time        `json:"due_at"`
-	Anonymous  bool             `json:"anonymous" doc:"true if the case is secret (保密): the caller's name, numbers and door are hidden from departments"`
+	Anonymous  bool             `json:"anonymous" doc:"true if the caller's name and numbers are hidden from departments"`
 	EstateID   string           `json:"estate_id,omitempty"`
+
+	Gist           string `json:"gist" doc:"the first words of the ticket"`
+	Secret         bool   `json:"secret,omitempty" doc:"true if the case is secret (保密), also from the community"`
+	AboutCommunity bool   `json:"about_community,omitempty" doc:"true if the ticket's words accuse the community, or the parameter about_community names it"`
 }
 
 // TicketDepartment is the department that is proposed as the lead (主办) of a ticket's case.
@@ -74,9 +78,10 @@ var errDry = errors.New("a dry run")
 // ImportTickets files the rows of a 12345 hotline spreadsheet as cases, each in its own transaction. Each ticket is
 // filed once, so a repeated or interrupted import adds only the missing tickets. A case's time limit runs from when the
 // hotline received the call, or from the import if the row has no usable time. columns is the clerk's column mapping,
-// in the format of workbook.ParseColumnNames.
+// in the format of workbook.ParseColumnNames. isAboutCommunity says which tickets the clerk marked as about the
+// community.
 func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io.ReaderAt, size int64,
-	columns string, dry bool) (TicketImportResult, error) {
+	columns string, isAboutCommunity func(ticket string) bool, dry bool) (TicketImportResult, error) {
 	headings, err := tickets.FindHeadings(ctx, src, size)
 	if err != nil {
 		return TicketImportResult{}, err
@@ -104,8 +109,8 @@ func (s *Service) ImportTickets(ctx context.Context, caller model.Caller, src io
 		return TicketImportResult{}, err
 	}
 	run := ticketImport{Service: s, caller: caller, dry: dry, now: now, cal: cal, estates: estates, categories: categories,
-		seen: map[[2]string]bool{},
-		out:  TicketImportResult{Rows: len(rows), UnknownColumns: unknown, Warnings: listUnreadSheets(headings, rows)}}
+		seen: map[[2]string]bool{}, isAboutCommunity: isAboutCommunity,
+		out: TicketImportResult{Rows: len(rows), UnknownColumns: unknown, Warnings: listUnreadSheets(headings, rows)}}
 	for _, r := range rows {
 		if err := run.importRow(ctx, r); err != nil {
 			return run.out, fmt.Errorf("file row %d: %w", r.Number, err)
@@ -125,11 +130,14 @@ type ticketImport struct {
 	categories map[string]string
 	seen       map[[2]string]bool // pairs of ticket number and sheet, and of ticket number and text, seen so far
 	out        TicketImportResult
+
+	isAboutCommunity func(ticket string) bool
 }
 
 // readRow converts a spreadsheet row to a Filing, and returns it with the row's errors and warnings.
 func (t *ticketImport) readRow(r row) (f Filing, wrong, odd []workbook.Finding) {
 	f, wrong, odd = r.toFiling(t.now, t.cal)
+	f.AboutCommunity = t.isAboutCommunity(f.Ticket)
 	inSheet, withWords := [2]string{f.Ticket, "sheet " + r.Sheet}, [2]string{f.Ticket, "words " + f.Words}
 	if f.Ticket != "" && (t.seen[inSheet] || t.seen[withWords]) {
 		wrong = append(wrong, r.newFinding(ticketColumn, "repeated", "同一文件中已有这个工单编号；如果是另一件诉求，请改用不同的编号"))
@@ -166,7 +174,7 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 	case came.same != nil:
 		t.out.Known++
 		if came.hidden {
-			warn(ticketColumn, number, "secrecy_added", "来电人要求保密，已登记的诉求 "+came.same.Number+" 同时改为保密")
+			warn(ticketColumn, number, "secrecy_added", "来电人要求保密，或者反映的是社区，已登记的诉求 "+came.same.Number+" 同时改为保密")
 		}
 		if returned {
 			warn(stateColumn, state, "ticket_returned", "这张工单被退回重办，内容没有变化，不再新建；请查看诉求 "+came.same.Number)
@@ -189,6 +197,7 @@ func (t *ticketImport) importRow(ctx context.Context, r row) error {
 		Row: r.Number, Ticket: f.Ticket, ID: c.ID, Number: c.Number, Category: c.CategoryCode,
 		Department: TicketDepartment{Code: c.DepartmentCode, Name: c.DepartmentName},
 		DueAt:      c.DueAt, Anonymous: c.Anonymous, EstateID: c.EstateID, Label: came.filed.CategoryName,
+		Gist: makeGist(t.caller, f.Words, "", c.FiledAt, t.now), Secret: c.Secret, AboutCommunity: c.AboutCommunity,
 	})
 	return nil
 }
@@ -220,8 +229,9 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 			return err
 		}
 		switch {
-		case out.same != nil && f.Secret && !out.same.Secret && t.caller.Covers(out.same.AreaCode):
-			out.hidden, err = true, t.hideCaller(tx, out.same.ID)
+		case out.same != nil && addsSecrecy(f, out.same) && t.caller.Covers(out.same.AreaCode):
+			out.hidden = true
+			err = t.hideCaller(ctx, tx, out.same.ID, f.AboutCommunity)
 		case out.same == nil && !closed:
 			// A ticket that comes back with nothing about confidentiality may be from the same caller.
 			filing := f // a copy, because the transaction may be retried
@@ -254,7 +264,7 @@ func (t *ticketImport) compareCases(tx *gorm.DB, cases []model.Complaint,
 			return out, fmt.Errorf("read case %s: %w", cases[i].ID, err)
 		}
 		_, body, titled := strings.Cut(stored, "\n")
-		outward, err := t.readMatter(tx, &cases[i], departments)
+		outward, err := t.readProposed(tx, &cases[i], departments)
 		if err != nil {
 			return out, err
 		}
@@ -267,13 +277,19 @@ func (t *ticketImport) compareCases(tx *gorm.DB, cases []model.Complaint,
 	return out, nil
 }
 
-// hideCaller makes a case secret, so that departments do not see who called the hotline.
-func (t *ticketImport) hideCaller(tx *gorm.DB, id string) error {
-	c, err := t.lockCase(tx, id)
+// addsSecrecy reports whether a ticket that comes again asks for more secrecy than its case has.
+func addsSecrecy(f Filing, c *model.Complaint) bool {
+	addsCommunity := f.AboutCommunity && !c.AboutCommunity
+	return addsCommunity || (f.Secret && !c.Secret)
+}
+
+// hideCaller makes a case secret, so that only the street sees who called the hotline.
+func (t *ticketImport) hideCaller(ctx context.Context, tx *gorm.DB, id string, isAboutCommunity bool) error {
+	d, err := t.beginStep(ctx, tx, t.caller, id, t.lockCase)
 	if err != nil {
 		return err
 	}
-	return t.makeSecret(tx, c)
+	return d.markSecret(isAboutCommunity, "")
 }
 
 // insertTicket files a 12345 hotline ticket as a case. It also inserts a unique key for the ticket, so that two

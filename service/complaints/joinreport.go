@@ -27,14 +27,14 @@ func (d *runningStep) joinWithReport(f Filing) (*Filed, error) {
 		return nil, nil
 	}
 	f.EstateID = host.EstateID
-	if host.Status.Open() && !f.AboutCommunity {
+	if host.Status.Open() {
 		f.host = host
 	}
 	filed, err := d.fileAndAlert(d.ctx, d.tx, d.caller, f)
 	switch {
 	case err != nil:
 		return nil, err
-	case f.host != nil:
+	case filed.Case.MergedInto != "":
 		return &filed, d.absorbReport(&filed.Case)
 	case host.Status.Open():
 		return &filed, d.joinCase(d.tx, host, d.caller.ID, model.JoinedByTap)
@@ -69,9 +69,12 @@ func (d *runningStep) findSameReport(f Filing) (*model.Complaint, error) {
 	return nil, nil
 }
 
-// fileIntoHost makes the new case c a merged one, if the filing has a host. It gets the host's category, unless that
-// has been retired.
+// fileIntoHost makes the new case c a merged one, if the filing has a host and is not about the community. It gets the
+// host's category, unless that has been retired.
 func (f *Filing) fileIntoHost(c *model.Complaint, r *routing) {
+	if c.AboutCommunity {
+		f.host = nil
+	}
 	if f.host == nil {
 		return
 	}
@@ -104,6 +107,9 @@ func (d *runningStep) absorbReport(report *model.Complaint) error {
 	if err := d.updateCase(d.tx, host); err != nil {
 		return err
 	}
+	if report.ReportHeld {
+		return d.notifyOfHeld(d.tx, report)
+	}
 	return d.notifyOfAbsorbed(host, step.Detail)
 }
 
@@ -123,6 +129,10 @@ func (s *Service) addNeighbourTexts(db *gorm.DB, caller model.Caller, rows []Lis
 	const query = "SELECT * FROM complaints WHERE merged_into IN ? AND words <> '' ORDER BY filed_at, id"
 	if err := db.Raw(query, ids).Scan(&reports).Error; err != nil {
 		return fmt.Errorf("read what neighbours added to cases: %w", err)
+	}
+	reports, err := dropKept(db, caller, reports)
+	if err != nil {
+		return err
 	}
 	matters, err := s.readMatters(db, reports, readerOf(caller))
 	if err != nil {

@@ -68,7 +68,7 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 		if err != nil {
 			return row, err
 		}
-		if err := checkNotAboutCaller(caller, c); err != nil {
+		if err := checkKnowsReporter(caller, c); err != nil {
 			return row, err
 		}
 		var last int
@@ -91,7 +91,7 @@ func (s *Service) Mediate(ctx context.Context, caller model.Caller, id string,
 }
 
 // ListMediations returns the mediation sessions (调解) of a case, decrypted, in the order in which they were recorded.
-// They name the parties, so a community gets none of a case about itself.
+// They name the parties, so a community gets none of a secret case.
 func (s *Service) ListMediations(ctx context.Context, caller model.Caller, id string) ([]MediationSession, error) {
 	c, err := readCase(s.DB.Read(ctx), id)
 	if err != nil || audienceOf(caller, c) != insiders {

@@ -31,6 +31,11 @@ func (d *runningStep) mergeCase() error {
 	if err := d.checkCommunityMerge(other); err != nil {
 		return err
 	}
+	if d.caller.Role == model.RoleStreet {
+		if err := d.passOnReport(); err != nil {
+			return err
+		}
+	}
 	c.MergedInto = other.ID
 	d.step.Detail = "并入编号 " + other.Number
 	residents, err := listFollowers(d.tx, c)
@@ -174,6 +179,8 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 		return nil, fault.InvalidField("body.into", "没有这件诉求")
 	case err != nil:
 		return nil, fmt.Errorf("find the case to merge into: %w", err)
+	case other.Secret && d.caller.Role == model.RoleCommunity && !isGivenToCommunity(&other):
+		return nil, fault.InvalidField("body.into", "没有这件诉求")
 	case other.ID == d.c.ID, !other.Status.Open():
 		return nil, fault.InvalidField("body.into", "只能并入另一件正在办理的诉求")
 	case other.ResidentID != d.c.ResidentID && (isPrivate(&other) || isPrivate(d.c)):

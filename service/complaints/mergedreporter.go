@@ -161,6 +161,9 @@ func (d *runningStep) takeMergedStep() error {
 	return d.saveStep()
 }
 
+// notDoneText is the reason of a reopening for which the reporter wrote none.
+const notDoneText = "没办好"
+
 // reopenMerged separates a case from the main case into which it was merged (并案), and reopens it. The case is assigned
 // to the departments that handled the main case, without any community or retired department. If that removes the lead,
 // the street office takes its place. The main case is not reopened.
@@ -189,7 +192,7 @@ func (d *runningStep) reopenMerged() error {
 		clearDanger(c)
 	}
 	d.act.Step = complaint.Reopen
-	d.act.Words = cmp.Or(strings.TrimSpace(d.act.Words), "没办好")
+	d.act.Words = cmp.Or(strings.TrimSpace(d.act.Words), notDoneText)
 	return d.takeLeadStep(complaint.Reopened)
 }
 

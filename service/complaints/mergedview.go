@@ -11,7 +11,7 @@ import (
 
 // readMergedReports returns, for staff, the text, files and steps of every case that was merged into the given case.
 func (s *Service) readMergedReports(db *gorm.DB, caller model.Caller, id string) (reports []CaseView, _ error) {
-	merged, err := listAllMerged(db, id)
+	merged, err := listMergedFor(db, caller, id)
 	if err != nil {
 		return nil, err
 	}

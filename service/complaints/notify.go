@@ -36,7 +36,8 @@ var StepWords = map[complaint.Step]string{
 	model.StepMessage: "留言", model.StepTransfer: "转交其他街道", model.StepUnmerge: "撤销并案",
 	model.StepWithdrawAnswer: "撤回答复", model.StepSplit: "拆分", model.StepProposeAnswer: "拟答复",
 	model.StepRuleOutDanger: "确认不是险情", model.StepSummarize: "记录事项", model.StepTell: "已告知本人",
-	model.StepUnreached: "联系不上本人",
+	model.StepUnreached: "联系不上本人", model.StepMarkSecret: "改为保密", model.StepPassOn: "转交",
+	model.StepRecall: "街道收回",
 }
 
 // hiddenSteps are the case steps that saveStep marks as hidden from residents. For stepsWithoutText, residents see that
@@ -44,7 +45,7 @@ var StepWords = map[complaint.Step]string{
 var (
 	hiddenSteps = []complaint.Step{complaint.Return, complaint.CallBack, model.StepNote, model.StepCoTake,
 		model.StepCoAnswer, model.StepProposeAnswer, model.StepRuleOutDanger, model.StepSummarize, model.StepTell,
-		model.StepUnreached}
+		model.StepUnreached, model.StepMarkSecret, model.StepPassOn}
 	stepsWithoutText = []complaint.Step{complaint.Assign, complaint.Take, model.StepMarkDanger}
 )
 
@@ -242,6 +243,16 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 	}
 	if to&streetDesk != 0 {
 		codes = append(codes, model.StreetDepartment)
+	}
+	if to&communityDesk != 0 {
+		isKept, err := isKeptFromCommunity(tx, c)
+		if err != nil {
+			return err
+		}
+		wasAlarmed := notification.Kind == dangerLiftedKind && !c.AboutCommunity
+		if isKept && !wasAlarmed {
+			to &^= communityDesk
+		}
 	}
 	if to&communityDesk != 0 {
 		codes = append(codes, model.CommunityHandler(c.AreaCode))

@@ -84,6 +84,9 @@ func (s *Service) showMatter(c *model.Complaint, a audience, r redaction) (matte
 	if err != nil || a == insiders {
 		return own, err
 	}
+	if isReportHeld(c) {
+		return matter{words: heldText}, nil
+	}
 	proposed := own.redact(r)
 	if c.OutwardText == "" && c.OutwardPlace == "" {
 		return proposed, nil
@@ -106,7 +109,7 @@ func (s *Service) showMatter(c *model.Complaint, a audience, r redaction) (matte
 	} else {
 		edited.words = cmp.Or(redactReporter(text, r), proposed.words)
 	}
-	if c.Danger != model.NoDanger {
+	if c.Danger != model.NoDanger && !hidesDoor(c) {
 		edited.addDoorsOf(proposed)
 	}
 	return edited, nil
@@ -134,7 +137,7 @@ func (s *Service) hideEditedDoors(db *gorm.DB, c *model.Complaint) error {
 	if c.OutwardText == "" && c.OutwardPlace == "" {
 		return nil
 	}
-	m, err := s.readMatter(db, c, accusedCommunity)
+	m, err := s.readProposed(db, c, accusedCommunity)
 	if err != nil {
 		return err
 	}
@@ -147,26 +150,42 @@ func (s *Service) hideEditedDoors(db *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// Outward is what departments read of a report whose reporter is hidden from them.
-type Outward struct{ Text, Place string }
+// Outward is what others read of a reporter who is hidden from them, once the street has passed it on.
+type Outward struct {
+	Text, Place string
+	IsHeld      bool // the report itself is not passed on yet
+	IsTask      bool // the street has words to pass on
+	Additions   []ShownAddition
+}
 
-// addOutward shows the street the outward text of an anonymous case.
+// readProposed returns the report of a case as an audience reads it once it is passed on.
+func (s *Service) readProposed(db *gorm.DB, c *model.Complaint, a audience) (matter, error) {
+	passed := *c
+	passed.ReportHeld = false
+	return s.readMatter(db, &passed, a)
+}
+
+// addOutward shows the street the outward texts of an anonymous case.
 func (s *Service) addOutward(db *gorm.DB, o *CaseView) error {
-	if !o.Anonymous {
+	c := &o.Complaint
+	if !c.Anonymous {
 		return nil
 	}
-	m, err := s.readMatter(db, &o.Complaint, departments)
-	o.Outward = &Outward{Text: m.text(), Place: m.place}
+	m, err := s.readProposed(db, c, departments)
+	if err != nil {
+		return err
+	}
+	o.Outward = &Outward{Text: m.text(), Place: m.place, IsHeld: isReportHeld(c), IsTask: c.HeldSince != nil}
+	o.Outward.Additions, err = s.listOutwardAdditions(db, c)
 	return err
 }
 
-// editOutward stores the outward text and place of an assignment, where they differ from those that the clerk was
-// shown.
+// editOutward stores the outward text and place of a request, where they differ from those that the clerk was shown.
 func (d *runningStep) editOutward() error {
 	if d.act.OutwardText == nil && d.act.OutwardPlace == nil {
 		return nil
 	}
-	shown, err := d.readMatter(d.tx, d.c, departments)
+	shown, err := d.readProposed(d.tx, d.c, departments)
 	if err != nil {
 		return err
 	}

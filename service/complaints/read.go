@@ -17,8 +17,9 @@ import (
 )
 
 // FindForStaff returns a case that the caller may see, or else fault.ErrNotFound. Staff see the cases in their own
-// area, but a department sees only those that it has been given, and its dangers. Staff who may see a case may also
-// see the cases merged into it.
+// area, but a department sees only those that it has been given, and its dangers. The same holds for a community and
+// secret cases. Staff who may see a case may also see the cases merged into it, except secret ones that are kept from
+// the community.
 func (s *Service) FindForStaff(ctx context.Context, caller model.Caller, id string) (*model.Complaint, error) {
 	db := s.DB.Read(ctx)
 	c, err := readCase(db, id)
@@ -76,7 +77,8 @@ type CaseView struct {
 	Contractors    []Contractor
 	ContractorText string
 
-	Outward *Outward // for the street: what departments read of an anonymous case
+	Outward       *Outward // for the street: what others read of an anonymous case
+	ReporterHomes []string // for the street: the doors of the reporter of an open danger
 
 	ComplexDays int // for the street: the time limit for a complex case, if assigning the case can apply it
 }
@@ -179,40 +181,33 @@ func (s *Service) readReport(db *gorm.DB, caller model.Caller, c *model.Complain
 		Scan(&o.Estate).Error; err != nil {
 		return o, fmt.Errorf("name the estate of case %s: %w", c.ID, err)
 	}
-	r, err := s.readStepRedaction(db, caller, c)
-	if err != nil {
+	if o.Steps, err = s.readSteps(db, caller, c); err != nil {
 		return o, err
 	}
-	if audienceOf(caller, c) != insiders {
-		o.RatingSaid = redactReporter(o.RatingSaid, r)
+	if audienceOf(caller, c) != insiders { // Her rating's words are read like any other that she added.
+		o.RatingSaid = findRatingText(o.Steps, c)
 	}
-	o.Steps, err = s.readRedactedSteps(db, caller, c, r)
-	return o, err
+	return o, nil
+}
+
+// findRatingText returns the text that came with the reporter's standing rating.
+func findRatingText(steps []StepView, c *model.Complaint) string {
+	for _, step := range slices.Backward(steps) {
+		isRating := step.Step == complaint.Rate || step.Step == complaint.Reopen
+		if isRating && step.ActorID == c.ResidentID && c.RatingWords != "" {
+			return step.Said
+		}
+	}
+	return ""
 }
 
 // readSteps returns the steps of a case as the caller may read them.
 func (s *Service) readSteps(db *gorm.DB, caller model.Caller, c *model.Complaint) ([]StepView, error) {
-	r, err := s.readStepRedaction(db, caller, c)
+	rows, err := readHistory(db, c.ID)
 	if err != nil {
 		return nil, err
 	}
-	return s.readRedactedSteps(db, caller, c, r)
-}
-
-// mustRedactStep reports whether the text of a step goes through the redaction r before the caller reads it.
-func mustRedactStep(caller model.Caller, c *model.Complaint, step complaint.Step, r redaction) bool {
-	switch {
-	case audienceOf(caller, c) != insiders:
-		return true
-	case caller.Kind == model.ResidentSession: // She is a neighbour to the reporters of merged cases.
-		return r.hidesPerson && !slices.Contains(privateSteps, step) && step != complaint.Reopen
-	}
-	return r.hidesPerson // A case about the community is merged into this one.
-}
-
-func (s *Service) readRedactedSteps(db *gorm.DB, caller model.Caller, c *model.Complaint,
-	r redaction) ([]StepView, error) {
-	rows, err := readHistory(db, c.ID)
+	filter, err := s.newStepFilter(db, caller, c, rows)
 	if err != nil {
 		return nil, err
 	}
@@ -228,13 +223,10 @@ func (s *Service) readRedactedSteps(db *gorm.DB, caller model.Caller, c *model.C
 		}
 		step := StepView{ComplaintStep: row, Files: []string{}}
 		if caller.Kind != model.ResidentSession || !slices.Contains(stepsWithoutText, row.Step) {
-			if step.Said, err = s.Vault.Decrypt(stepWords, row.Words); err != nil {
-				return nil, fmt.Errorf("read a step of case %s: %w", c.ID, err)
+			if step.Said, err = filter.read(&row); err != nil {
+				return nil, err
 			}
 			step.addFiles(papers)
-		}
-		if mustRedactStep(caller, c, row.Step, r) {
-			step.Said = redactReporter(step.Said, r)
 		}
 		if caller.Kind == model.StaffSession && row.TypedOffice != "" {
 			step.TypedBy = row.ActorID

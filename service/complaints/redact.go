@@ -26,6 +26,7 @@ type redaction struct {
 
 	names     []string
 	rooms     []string // as address.ReadRoom writes them
+	numbers   []string // telephone numbers, as they are written
 	knowsHome bool     // the registry says where in the case's estate the reporter lives
 }
 
@@ -33,7 +34,7 @@ type redaction struct {
 // names that follow a label such as 我叫, telephone and document numbers, and doors. It can miss some, such as an unknown
 // name without a label. Buildings, stairwells and floors remain.
 func redactReporter(text string, r redaction) string {
-	text = fullWidthPart.ReplaceAllStringFunc(text, width.Narrow.String)
+	text = narrowText(text)
 	if !r.hidesPerson {
 		return replaceNumbers(text, maskMiddle)
 	}
@@ -45,6 +46,10 @@ func redactReporter(text string, r redaction) string {
 	}
 	text = ownSurname.ReplaceAllString(text, "${1}"+redacted)
 	return r.hideDoors(replaceNumbers(text, hideNumber))
+}
+
+func narrowText(text string) string {
+	return fullWidthPart.ReplaceAllStringFunc(text, width.Narrow.String)
 }
 
 func hideNumber(string) string { return redacted }
@@ -63,9 +68,14 @@ func (r *redaction) addNames(names ...string) {
 	slices.SortStableFunc(r.names, func(a, b string) int { return len(b) - len(a) })
 }
 
-// learnFrom adds the names and doors that the reporter gives in a text, so that they are hidden in other texts too.
+// learnFrom adds the names, numbers and doors that the reporter gives in a text, so that they are hidden in other texts
+// too.
 func (r *redaction) learnFrom(text string) {
 	r.addNames(findIntroducedNames(text)...)
+	narrow := narrowText(text)
+	for _, at := range findNumbers(narrow) {
+		r.numbers = append(r.numbers, narrow[at[0]:at[1]])
+	}
 	if r.doors != keepDoors {
 		r.addOwnRooms(redactReporter(text, r.keepingDoors()))
 	}
@@ -83,6 +93,7 @@ func (r *redaction) include(other redaction) {
 	}
 	r.hidesPerson = true
 	r.addNames(other.names...)
+	r.numbers = slices.Concat(r.numbers, other.numbers)
 	if other.doors == keepDoors {
 		return
 	}

@@ -2,6 +2,7 @@ package complaints
 
 import (
 	"regexp"
+	"strings"
 
 	"gongdi/model/rule/roster"
 	"gongdi/service/registry/address"
@@ -20,24 +21,42 @@ var (
 	numberGaps = regexp.MustCompile(numberGap + `|` + listGap)
 	listMark   = regexp.MustCompile(listGap)
 	listItem   = regexp.MustCompile(`[^,，、~～]+`)
+	largeSum   = regexp.MustCompile(`^[0-9]{1,9}(?:\.[0-9]{1,2})?\s*元`)
 	// ordinaryNumber matches a run of digits that identifies nobody: a date with its hour, or a door such as 12-2-1301.
 	ordinaryNumber = regexp.MustCompile(`^\s*(?:` + address.Date + `(?:\s+[0-9]{1,2}|[-—]` + address.Date + `)?|` +
 		`[0-9]{1,2}[-—][0-9]{1,2}[-—][0-9]{3,4})\s*$`)
 )
 
-// replaceNumbers replaces the telephone and document numbers of a text, in any spelling. The function replace gets a
-// number as it is written.
-func replaceNumbers(text string, replace func(number string) string) string {
-	return digitRun.ReplaceAllStringFunc(text, func(run string) string {
+// findNumbers returns where a text has telephone and document numbers, in any spelling.
+func findNumbers(text string) (found [][]int) {
+	for _, at := range digitRun.FindAllStringIndex(text, -1) {
+		run := text[at[0]:at[1]]
 		switch {
-		case ordinaryNumber.MatchString(run):
-			return run
+		case ordinaryNumber.MatchString(run), largeSum.MatchString(text[at[0]:]):
 		case roster.IsMobile(readFigures(run)) || !listMark.MatchString(run):
-			return replace(run)
+			found = append(found, at)
+		default: // A list, such as 301、302、303, is no number, but each of its items may be one.
+			for _, item := range listItem.FindAllStringIndex(run, -1) {
+				start := at[0] + item[0]
+				for _, inner := range findNumbers(text[start : at[0]+item[1]]) {
+					found = append(found, []int{start + inner[0], start + inner[1]})
+				}
+			}
 		}
-		// A list, such as 301、302、303, is no number, but each of its items may be one.
-		return listItem.ReplaceAllStringFunc(run, func(item string) string { return replaceNumbers(item, replace) })
-	})
+	}
+	return found
+}
+
+// replaceNumbers replaces the telephone and document numbers of a text. The function replace gets a number as it is
+// written.
+func replaceNumbers(text string, replace func(number string) string) string {
+	var out strings.Builder
+	written := 0
+	for _, at := range findNumbers(text) {
+		out.WriteString(text[written:at[0]] + replace(text[at[0]:at[1]]))
+		written = at[1]
+	}
+	return out.String() + text[written:]
 }
 
 func readFigures(number string) string {

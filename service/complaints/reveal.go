@@ -78,7 +78,7 @@ type RevealedCase struct {
 }
 
 // RevealHome lists, up to limit, the cases in the caller's area that the residents bound to a home reported, including
-// anonymous ones. A community does not get those about itself. It records the caller and the required purpose in the
+// anonymous ones. A community gets no secret ones. It records the caller and the required purpose in the
 // audit log.
 func (s *Service) RevealHome(ctx context.Context, caller model.Caller, propertyID, purpose string,
 	limit int) (cases []ListedCase, total int64, err error) {
@@ -103,7 +103,7 @@ func (s *Service) Reveal(ctx context.Context, caller model.Caller, c *model.Comp
 		return RevealedCase{}, errPurpose
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (RevealedCase, error) {
-		merged, err := listAllMerged(tx, c.ID)
+		merged, err := listMergedFor(tx, caller, c.ID)
 		if err != nil {
 			return RevealedCase{}, err
 		}

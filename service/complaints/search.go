@@ -72,9 +72,10 @@ OR c.estate_id IN (SELECT id FROM estates WHERE area_code BETWEEN ? AND INSTR(na
 func (s *Service) searchTexts(db *gorm.DB, caller model.Caller, q *caseQuery, words []string) ([]string, error) {
 	conversations := map[string]string{}
 	// CROSS JOIN makes SQLite begin with the few messages.
-	selectMessages := "SELECT c.id, s.words, '', '', '', '' FROM complaint_steps s CROSS JOIN complaints c " +
+	selectMessages := "SELECT c.id, s.words, COALESCE(s.outward_text, '') FROM complaint_steps s CROSS JOIN complaints c " +
 		"WHERE s.step = 'message' AND c.id = s.complaint_id AND " + strings.Join(q.conditions, " AND ")
-	err := s.scanTexts(db.Raw(selectMessages, q.args...), stepWords, func(id, text string) { conversations[id] += text })
+	err := s.scanTexts(db.Raw(selectMessages, q.args...), []vault.Field{stepWords, stepOutward},
+		func(id, text string) { conversations[id] += text })
 	if err != nil {
 		return nil, err
 	}
@@ -86,7 +87,8 @@ func (s *Service) searchTexts(db *gorm.DB, caller model.Caller, q *caseQuery, wo
 	hasDigits := someDigit.MatchString(strings.Join(words, ""))
 	found := []string{}
 	const columns = "c.id, c.words, c.place, c.summary, COALESCE(c.outward_text, ''), COALESCE(c.outward_place, '') "
-	err = s.scanTexts(db.Raw("SELECT "+columns+s.fromCases(q), q.args...), caseWords, func(id, text string) {
+	fields := []vault.Field{caseWords, casePlace, caseSummary, outwardText, outwardPlace}
+	err = s.scanTexts(db.Raw("SELECT "+columns+s.fromCases(q), q.args...), fields, func(id, text string) {
 		text += conversations[id]
 		// Masked numbers must not be guessed digit by digit. Masking is slow, so it comes last.
 		if matches(text) && (!hasDigits || matches(redactReporter(text, redaction{}))) {
@@ -106,9 +108,9 @@ var someDigit = regexp.MustCompile(address.Digit)
 // visitOutwardTexts calls visit with the report and the messages, as the caller reads them, of those among some cases
 // that may hide something from the caller.
 func (s *Service) visitOutwardTexts(db *gorm.DB, caller model.Caller, ids []string, visit func(id, text string)) error {
-	query := "SELECT * FROM complaints WHERE id IN ?"
+	query := "SELECT c.* FROM complaints c WHERE c.id IN ?"
 	if caller.Role == model.RoleCommunity {
-		query += " AND about_community = 1"
+		query += " AND (+c.secret = 1 OR EXISTS (SELECT 1 FROM complaints m WHERE m.merged_into = c.id))"
 	}
 	for some := range slices.Chunk(ids, registry.BatchSize) {
 		var cases []model.Complaint
@@ -160,19 +162,22 @@ func matchMentions(query string) func(text string) bool {
 	return func(text string) bool { return slices.ContainsFunc(address.FindMentions(text), fits) }
 }
 
-// scanTexts runs a query that selects id, text, place, summary, outward text and outward place, and calls visit with
-// each row's decrypted texts joined.
-func (s *Service) scanTexts(query *gorm.DB, field vault.Field, visit func(id, text string)) error {
+// scanTexts runs a query that selects an id and the given encrypted fields, and calls visit with each row's decrypted
+// texts joined.
+func (s *Service) scanTexts(query *gorm.DB, fields []vault.Field, visit func(id, text string)) error {
 	rows, err := query.Rows()
 	if err != nil {
 		return err
 	}
 	defer rows.Close()
-	fields := []vault.Field{field, casePlace, caseSummary, outwardText, outwardPlace}
+	var id string
 	texts := make([]string, len(fields))
+	columns := []any{&id}
+	for i := range texts {
+		columns = append(columns, &texts[i])
+	}
 	for rows.Next() {
-		var id string
-		if err := rows.Scan(&id, &texts[0], &texts[1], &texts[2], &texts[3], &texts[4]); err != nil {
+		if err := rows.Scan(columns...); err != nil {
 			return err
 		}
 		for i := range texts {

@@ -53,8 +53,8 @@ type StepRequest struct {
 	Direct     bool                 `json:"direct,omitempty" doc:"for answer: lets the street or a community directly answer a case that is not assigned to a department"`
 	Told       bool                 `json:"told,omitempty" doc:"for answer and refuse: records that the street or a community has already told the reporter the outcome"`
 
-	OutwardText  *string `json:"outward_text,omitempty" doc:"for assign: the text that departments read, at most 2,000 characters; if omitted, the case's outward_text. A hidden reporter's names and numbers are hidden in it too"`
-	OutwardPlace *string `json:"outward_place,omitempty" doc:"for assign: the place that departments read, at most 200 characters; if omitted, the case's outward_place"`
+	OutwardText  *string `json:"outward_text,omitempty" doc:"for assign and merge: the text that departments read, at most 2,000 characters; if omitted, the case's outward_text. A hidden reporter's names and numbers are hidden in it too"`
+	OutwardPlace *string `json:"outward_place,omitempty" doc:"for assign and merge: the place that departments read, at most 200 characters; if omitted, the case's outward_place"`
 }
 
 // runningStep holds the state of one step on a case while its transaction runs.
@@ -74,7 +74,9 @@ type runningStep struct {
 	joined *model.ComplaintJoin    // the caller's join record, if the caller is a neighbour who joined the case
 	author string                  // name of the department without an account for which the street enters the step
 
-	isProlonged bool // the assignment has moved the deadline, because the case is complex
+	isProlonged  bool // the assignment has moved the deadline, because the case is complex
+	goesOnAtOnce bool // the reporter's words are about a danger, so they are not held for the street
+	isForMerged  bool // the step follows from the words of a case that is merged into c
 }
 
 // rightOf maps case steps that staff take to the permission under which the audit log records them. RightOf gives the
@@ -91,6 +93,7 @@ var rightOf = map[complaint.Step]model.Right{
 	model.StepSplit: model.ConductCases, model.StepMessage: model.ReadComplaints,
 	model.StepProposeAnswer: model.HandleCases, model.StepRuleOutDanger: model.MarkDangers,
 	model.StepSummarize: model.HandleCases, model.StepTell: model.CallBackCases, model.StepUnreached: model.CallBackCases,
+	model.StepMarkSecret: model.ConductCases, model.StepPassOn: model.ConductCases,
 }
 
 // RightOf returns the right that a member of staff needs to request a step on a case. Merging cases (并案) and undoing a
@@ -242,6 +245,11 @@ func (d *runningStep) finishStep(to complaint.State) error {
 			return err
 		}
 	}
+	if isClosing && d.caller.Role == model.RoleStreet && d.author == "" {
+		if err := d.endHeldTasks(); err != nil {
+			return err
+		}
+	}
 	marked, err := d.setDangerOfStep()
 	if err != nil {
 		return err
@@ -319,6 +327,9 @@ func needsNoWords(step complaint.Step) bool {
 // Choice: a department may access a case while it is the case's lead (主办) or a co-handler (协办). Before the street
 // office assigns the case, a proposed lead has access only if the case is a danger (docs/adr/0018).
 func (d *runningStep) checkOwnCase() error {
+	if err := checkNotKept(d.tx, d.caller, d.c); err != nil {
+		return err
+	}
 	err := d.findOwnPart()
 	if !errors.Is(err, fault.ErrNotFound) || d.caller.Kind != model.StaffSession || d.c.MergedInto == "" {
 		return err
@@ -415,6 +426,7 @@ func (d *runningStep) saveStep() error {
 			return err
 		}
 	}
+	d.holdWords()
 	if err := d.updateCase(d.tx, c); err != nil {
 		return err
 	}
@@ -428,6 +440,11 @@ func (d *runningStep) saveStep() error {
 	}
 	if err := d.notifyResident(); err != nil {
 		return err
+	}
+	if d.step.Held && d.act.Step != complaint.Rate {
+		if err := d.notifyOfHeld(d.tx, c); err != nil {
+			return err
+		}
 	}
 	if err := d.notifyOffice(d.tx, c, d.act.Step, d.step.Detail, d.at); err != nil {
 		return err

@@ -30,7 +30,7 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 		return nil, err
 	}
 	return s.changeCase(ctx, caller, id, func(d *runningStep) error {
-		if err := checkNotAboutCaller(caller, d.c); err != nil {
+		if err := checkKnowsReporter(caller, d.c); err != nil {
 			return err
 		}
 		former, err := s.decryptMatter(d.c)
@@ -55,7 +55,7 @@ func (s *Service) Summarize(ctx context.Context, caller model.Caller, id, line s
 		if !isNewDanger || !handled.Status.Open() || handled.Danger != model.NoDanger {
 			return nil
 		}
-		host := &runningStep{Service: s, ctx: ctx, tx: d.tx, c: handled, at: d.at}
+		host := &runningStep{Service: s, ctx: ctx, tx: d.tx, c: handled, at: d.at, isForMerged: handled != d.c}
 		return host.markDanger(kind, "工作人员记录的事项提到：", "")
 	})
 }

@@ -54,7 +54,9 @@ func (d *runningStep) awaitCalls() error {
 
 // isToldWithStep reports whether the street or community clerk who answers or refuses a case ticked the box that says
 // that its reporter already knows the outcome (已告知本人).
-func (d *runningStep) isToldWithStep() bool { return d.act.Told && d.caller.May(model.CallBackCases) }
+func (d *runningStep) isToldWithStep() bool {
+	return d.act.Told && d.caller.May(model.CallBackCases) && checkKnowsReporter(d.caller, d.c) == nil
+}
 
 // cancelCalls runs when a case becomes open again. It cancels the pending telephone calls in which staff were to tell
 // the outcome to its reporter, and to the reporters of cases merged into it. The caller must store c.
@@ -84,7 +86,7 @@ func (s *Service) RecordCall(ctx context.Context, caller model.Caller, id string
 		if d.chain.handled().Status.Open() {
 			return d.refuseState()
 		}
-		if err := checkNotAboutCaller(caller, d.c); err != nil {
+		if err := checkKnowsReporter(caller, d.c); err != nil {
 			return err
 		}
 		history, err := readHistory(d.tx, id)

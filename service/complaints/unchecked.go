@@ -23,7 +23,7 @@ import (
 var (
 	errIsDanger       = fault.New(fault.Conflict, ErrStep.Code, "这件诉求已经是险情，须由街道解除")
 	errMoreUnchecked  = fault.New(fault.Conflict, ErrStep.Code, "居民又发来了录音或照片，请先听完、看完")
-	errStreetMustRule = fault.New(fault.Forbidden, "street_must_check", aboutCommunityWords+"，是不是险情由街道确认")
+	errStreetMustRule = fault.New(fault.Forbidden, "street_must_check", "涉及保密件，是不是险情由街道确认")
 )
 
 // Placeholder texts that released versions of the mini-program send when a complaint's photos or voice note are
@@ -119,8 +119,8 @@ func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*
 	case model.RoleStreet:
 		return nil, nil
 	case model.RoleCommunity:
-		isAbout, err := isAboutCommunity(db, c)
-		if err != nil || !isAbout {
+		isSecret, err := hasSecret(db, c)
+		if err != nil || !isSecret {
 			return nil, err
 		}
 		return errStreetMustRule, nil

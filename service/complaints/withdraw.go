@@ -94,6 +94,9 @@ func (d *runningStep) resumeCase(step complaint.Step, reason string, history []m
 	if err := d.awaitRatings(); err != nil {
 		return err
 	}
+	if err := d.takeFromCommunity(c); err != nil {
+		return err
+	}
 	return d.dropRetiredHandlers()
 }
 

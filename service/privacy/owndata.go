@@ -169,10 +169,10 @@ summary, outward_text, outward_place FROM complaints WHERE resident_id = @id ORD
 		map[string]vault.Field{"words": "complaint.words", "place": "complaint.place", "summary": "complaint.summary",
 			"contact_phone": "complaint.contact_phone", "rating_words": "complaint.rating_words",
 			"outward_text": "complaint.outward_text", "outward_place": "complaint.outward_place"}},
-	{"complaint_messages", `SELECT c.number, s.words, s.at FROM complaints c
+	{"complaint_messages", `SELECT c.number, s.words, s.outward_text, s.at FROM complaints c
 CROSS JOIN complaint_steps s ON s.complaint_id = c.id
 WHERE c.resident_id = @id AND s.actor_id = @id AND s.step IN ('message', 'reopen') ORDER BY s.at, s.number`,
-		map[string]vault.Field{"words": "complaint_step.words"}},
+		map[string]vault.Field{"words": "complaint_step.words", "outward_text": "complaint_step.outward_text"}},
 	{"complaints_joined", `SELECT c.number, j.at FROM complaint_joins j JOIN complaints c ON c.id = j.complaint_id
 WHERE j.resident_id = @id ORDER BY j.at`, nil},
 	{"lift_intents", `SELECT p.label AS home, i.stance, i.will_pay, i.max_fen, i.concerns, i.at FROM lift_intents i

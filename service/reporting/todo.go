@@ -443,6 +443,7 @@ type caseList struct {
 
 var caseWork = []caseList{
 	{"cases_unchecked", "待听、待看，须当天确认是不是险情", complaints.WorkUnchecked},
+	{"cases_held", "保密诉求有居民的话，待看过后转交", complaints.WorkHeld},
 	{"cases_overdue", "投诉超期", complaints.WorkOverdue},
 	{"cases_due", "投诉今日到期", complaints.WorkDueToday},
 	{"cases", "投诉待办理", complaints.WorkMine},
@@ -457,7 +458,7 @@ func listCaseWork(caller model.Caller) []complaints.Work {
 	}
 	lists := []complaints.Work{complaints.WorkOverdue, complaints.WorkDueToday, complaints.WorkMine}
 	if caller.Role == model.RoleStreet {
-		return append([]complaints.Work{complaints.WorkUnchecked, complaints.WorkUntold}, lists...)
+		return append([]complaints.Work{complaints.WorkUnchecked, complaints.WorkHeld, complaints.WorkUntold}, lists...)
 	}
 	return lists
 }

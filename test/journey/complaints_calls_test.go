@@ -109,7 +109,7 @@ func TestAResidentIsRungUntilAMessageHasReachedHer(t *testing.T) {
 		d.wantUntold(d.clerk, id)
 		community := d.openCommunity()
 		d.wantUntold(community)
-		d.tell(community, id, true).Want(403)
+		d.tell(community, id, true).Want(404)
 		d.Post(d.resident, "/api/v1/inbox/read", object{}).Want(204)
 		d.wantUntold(d.clerk)
 

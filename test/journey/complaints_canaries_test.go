@@ -43,7 +43,9 @@ func denyToDepartment(c *canary) (person, door bool) {
 }
 
 func denyToCommunity(c *canary) (person, door bool) {
-	return c.secrecy == aboutCommunity, c.secrecy == aboutCommunity && !c.isDanger
+	isSecret := c.secrecy >= keptSecret
+	needsDoor := c.isDanger && c.secrecy != aboutCommunity
+	return isSecret, isSecret && !needsDoor
 }
 
 // denyToAuditor leaves out doors: the one log names every bound home and every case, in separate rows.
@@ -54,7 +56,7 @@ func denyAll(*canary) (person, door bool) { return true, true }
 func (s *canaryStory) listReaders() []canaryReader {
 	readers := []canaryReader{
 		{"the street, on paper", s.clerk, model.RoleStreet, denyToDepartment},
-		{"the department", s.department, model.RoleDepartment, denyToDepartment},
+		{"the co-handler", s.helper, model.RoleDepartment, denyToDepartment},
 		{"another department", s.Department("housing", apitest.Street), model.RoleDepartment, denyAll},
 		{"the community", s.community, model.RoleCommunity, denyToCommunity},
 		{"a neighbour", s.neighbour, "", denyAll},

@@ -55,7 +55,7 @@ const (
 	canaryPlace   = "3-2-{door}"
 )
 
-var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱 郭试柳")
+var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱 郭试柳 何试楠")
 
 // canaryStory is an estate under works, whose owners report in every way.
 type canaryStory struct {
@@ -63,6 +63,7 @@ type canaryStory struct {
 	t                                *testing.T
 	estate, area                     string
 	department, community, neighbour string
+	helper                           string // a co-handler, who reads what the department writes
 	canaries, merged                 []*canary
 	things                           map[string][]string // ids by kind; the first of each is one that many may read
 }
@@ -81,6 +82,7 @@ func openCanaryStory(t *testing.T, h *apitest.App) *canaryStory {
 	s.area = s.column("SELECT area_code FROM estates WHERE id = ?", s.estate)[0]
 	s.community = s.Staff(model.RoleCommunity, s.area)
 	s.department = s.Department("water", apitest.Street)
+	s.helper = s.Department("power_supply", apitest.Street)
 	s.neighbour = s.bind("neighbour", s.findHome("101"), "tenant")
 	s.Post(s.clerk, projects, object{"estate_id": s.estate, "batch_year": 2026, "contractor": "测试建筑公司",
 		"dates": object{"started": object{"actual": s.day(-10)}}}).Want(201)
@@ -134,8 +136,17 @@ func (s *canaryStory) act(token string, c *canary, step string, more ...any) api
 func (s *canaryStory) handOver(c *canary) {
 	s.Post(s.neighbour, ownCasesPath+"/"+c.id+"/me-too", nil).Want(200)
 	s.act(s.clerk, c, "accept", "category", "water_drain_works").Want(200)
-	s.act(s.clerk, c, "assign", "department", "water", "co", []string{}).Want(200)
+	s.act(s.clerk, c, "assign", "department", "water", "co", []string{"power_supply"}).Want(200)
 	s.act(s.department, c, "take").Want(200)
+}
+
+// passOn has the street pass on all that is held of a reporter, as it is proposed.
+func (s *canaryStory) passOn(c *canary) {
+	var additions []object
+	for _, id := range s.column("SELECT id FROM complaint_steps WHERE complaint_id = ? AND held", c.id) {
+		additions = append(additions, object{"step_id": id})
+	}
+	s.Post(s.clerk, cases+c.id+"/pass-on", object{"additions": append([]object{}, additions...)}).Want(200)
 }
 
 func (s *canaryStory) plantCanaries() {
@@ -143,6 +154,12 @@ func (s *canaryStory) plantCanaries() {
 	s.plantOfficeReports()
 	s.plantMergedReports()
 	s.plantJoinedReport()
+	s.plantCommunityCase()
+	for _, c := range s.canaries {
+		if c.secrecy >= keptSecret {
+			s.passOn(c)
+		}
+	}
 	export := s.Post(s.clerk, exportOffice, object{"kind": "complaints"}).Want(202).Text("id")
 	apitest.Check(s.t, s.Jobs.RunQueued(s.t.Context(), store.NewID()))
 	s.things = map[string][]string{
@@ -162,7 +179,7 @@ func (s *canaryStory) plantPhoneReports() {
 	s.handOver(ticks)
 	s.mark(ticks, s.act(s.clerk, ticks, "split", "category", "water_drain_works").Want(201).Text("id"))
 	s.Post(s.clerk, cases+ticks.marks[2]+"/accept", word()).Want(200)
-	s.Post(s.clerk, cases+ticks.marks[2]+"/assign", word("department", "water", "co", []string{})).Want(200)
+	s.Post(s.clerk, cases+ticks.marks[2]+"/assign", word("department", "water", "co", []string{"power_supply"})).Want(200)
 	s.act(s.department, ticks, "answer").Want(200)
 	s.Post(ticks.token, ownCasesPath+"/"+ticks.id+"/reopen", object{"reason": ticks.fill(canaryMessage)}).Want(200)
 
@@ -238,6 +255,15 @@ func (s *canaryStory) plantMergedReports() {
 	}
 	s.handOver(host)
 	s.Post(s.department, cases+host.id+"/answer", object{"text": answer}).Want(200)
+}
+
+// plantCommunityCase gives a secret case to the community. The street's steps name the reporter.
+func (s *canaryStory) plantCommunityCase() {
+	c := s.reportByPhone("is served by the community", keptSecret, canaryWords, "secret", true, "contact", "phone")
+	s.act(s.clerk, c, "accept").Want(200)
+	s.act(s.clerk, c, "assign", "department", "community", "co", []string{"power_supply"}).Want(200)
+	s.write(c, canaryMessage)
+	s.steps(s.community, c.id, "take", "answer")
 }
 
 // plantJoinedReport has a neighbour who asks for secrecy add her own words to an open case with 我也遇到.

@@ -76,7 +76,7 @@ func TestACommunityMergesOnlyWhatItMayAnswerDirectly(t *testing.T) {
 		d.mergeAs(d.clerk, d.report("窗口没人", "about_community", true), hostOfAbout).Want(200)
 		for reason, id := range map[string]string{
 			"这是险情": d.report(gasLeak), "疑似险情": d.report(gasLeak, "no_danger", true), "12345": ticket,
-			"对社区的意见": hostOfAbout, "已经派给其他单位": d.reportAndAssign("housing"),
+			"涉及保密件": hostOfAbout, "已经派给其他单位": d.reportAndAssign("housing"),
 		} {
 			d.wantAction(community, id, "absorb", false)
 			d.mergeAs(community, id, ordinary).Code(403, "forbidden").Has(reason)

@@ -45,9 +45,11 @@ func TestACommunityLeavesSomeCasesToTheStreet(t *testing.T) {
 		community := d.openCommunity()
 		ticket := d.report(crackedStair)
 		d.exec("UPDATE complaints SET came_by = ? WHERE id = ?", model.ByHotline, ticket)
+		hostOfSecret := d.report(crackedStair)
+		d.act(d.report("窗口没人", "secret", true), "merge", "into", hostOfSecret).Want(200)
 		for reason, id := range map[string]string{
 			"这是险情": d.report(gasLeak), "疑似险情": d.report(gasLeak, "no_danger", true), "12345": ticket,
-			"对社区的意见": d.report("窗口没人", "about_community", true),
+			"涉及保密件": hostOfSecret,
 		} {
 			d.Get(community, staffAPI+"complaints?list=mine").Want(200).Lacks(id)
 			d.Get(community, cases+id).Has(reason).Lacks("direct-answer")

@@ -51,7 +51,7 @@ func TestTheOfficeSeesANeighboursWordsAndTheCount(t *testing.T) {
 			wantCase(s.rowOfHost(office), "me_too", 2.0, "me_too_text", "我家地漏也返水")
 			page := d.Get(office, cases+s.host).Want(200)
 			wantCase(page, "me_too", 2.0, "due_at", due)
-			d.wantCount(page, "我家地漏也返水", 1)
+			d.wantCount(page, `"text":"我家地漏也返水"`, 1)
 			d.Get(office, cases+own+"/files/"+picture).Want(200)
 		}
 		d.Get(s.water, staffAPI+"inbox").Has("请一并办理")

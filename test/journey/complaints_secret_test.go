@@ -64,31 +64,78 @@ func TestTheClerkEditsTheOutwardText(t *testing.T) {
 		d.addMessage(late, object{"text": "请保密"}).Want(201)
 		wantCase(d.Get(water, cases+late), "text", "××返水", "place", "3栋2单元××")
 
-		// The community does not get a door that the clerk gave to the department.
-		accusing := report("about_community", true)
-		d.act(accusing, "assign", "outward_place", "3栋2单元301").Want(200)
-		wantCase(d.Get(water, cases+accusing), "place", "3栋2单元301")
-		wantCase(d.Get(d.openCommunity(), cases+accusing), "text", proposed, "place", "3栋2单元××")
+		// The street edits the text at any time, also once the case is merged.
+		merged := report("secret", true)
+		d.act(merged, "merge", "into", id, "outward_text", "楼下也返水").Want(200)
+		d.Get(water, cases+id).Has("楼下也返水")
+		d.Post(d.clerk, cases+merged+"/pass-on", object{"outward_text": "二楼也返水"}).Want(200)
+		d.Get(water, cases+id).Has("二楼也返水").Lacks("楼下也返水")
 	})
 }
 
-func TestTheCommunityRingsASecretCallerButNotItsAccuser(t *testing.T) {
+func TestOnlyHerWordsOrTheStreetBringOutHerDoorInADanger(t *testing.T) {
 	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
-		community := d.openCommunity()
-		secret := d.report("楼顶搭棚", "secret", true, "contact", "phone", "phone", "19900000771")
-		accusing := d.report("没人管", "about_community", true, "contact", "phone", "phone", "19900000772")
-		reason := object{"reason": "回访"}
-		wantCase(d.Post(community, cases+secret+"/reveal", reason), "phone", "19900000771")
-		wantCase(d.Post(community, cases+accusing+"/reveal", reason), "phone", "")
-		wantCase(d.Post(d.clerk, cases+accusing+"/reveal", reason), "phone", "19900000772")
+		water := d.Department("water", apitest.Street)
+		give := func(text string) string {
+			id := d.report(text, "secret", true, "category", drainCategory, "place", "3栋2单元301")
+			d.act(id, "accept").Want(200)
+			d.act(id, "assign").Want(200)
+			return id
+		}
+		byDepartment := give("下水道堵了")
+		d.Post(water, cases+byDepartment+"/mark-danger", word()).Want(200)
+		inAStep := give("下水道堵了")
+		d.Post(water, cases+inAStep+"/take", word("danger", "injury")).Want(200)
+		byNeighbour := give("下水道堵了")
+		d.Post(d.joinAs("neighbour"), ownCasesPath+"/"+byNeighbour+"/me-too", object{"danger": "injury"}).Want(200)
+		byMerge := give("下水道堵了")
+		d.act(d.report("有人掉进井里了", "category", drainCategory, "danger", "injury"), "merge", "into", byMerge).Want(200)
+		byStreet := give("下水道堵了")
+		d.act(byStreet, "mark-danger").Want(200)
+		later := give("下水道堵了")
+		d.addMessage(later, object{"text": "现在厨房有煤气味"}).Want(201)
+		confirmed := give("下水道堵了")
+		d.Post(water, cases+confirmed+"/mark-danger", word()).Want(200)
+		d.act(confirmed, "mark-danger").Want(200)
+		wants := map[string]string{
+			byDepartment: "3栋2单元××", inAStep: "3栋2单元××", byNeighbour: "3栋2单元××", byMerge: "3栋2单元××",
+			byStreet: "3栋2单元301", later: "3栋2单元301", confirmed: "3栋2单元301", give("厨房有煤气味"): "3栋2单元301",
+		}
+		check := func() {
+			for id, place := range wants {
+				wantCase(d.Get(water, cases+id).Want(200), "place", place)
+			}
+		}
+		check()
 
-		d.answerDirectly(d.clerk, accusing).Want(200)
-		d.rateAs(d.resident, accusing, 5).Want(200)
-		d.Get(community, staffAPI+"complaints?list=mine").Has(secret).Lacks(accusing)
-		d.Get(community, cases+accusing).Lacks("call-back")
-		d.Post(community, cases+accusing+"/call-back", word()).Want(403)
-		d.act(accusing, "call-back").Want(200)
+		// As release 0.8.0 stored them.
+		d.exec("UPDATE complaints SET danger_shows_door = FALSE")
+		migration, err := os.ReadFile("../../model/migration/1460_secret_cases.sql")
+		apitest.Check(t, err)
+		d.exec(string(migration[strings.LastIndex(string(migration), "UPDATE"):]))
+		check()
+
+		d.act(byStreet, "lift-danger").Want(200)
+		d.Post(water, cases+byStreet+"/mark-danger", word()).Want(200)
+		wantCase(d.Get(water, cases+byStreet), "place", "3栋2单元××", "hides_door", true)
+	})
+}
+
+func TestInADangerTheStreetLearnsWhereSheLives(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
+		owner := d.joinAs("owner")
+		door := "临江花园" + d.column("SELECT label FROM properties WHERE id = ?", d.homeIn(d.estates["临江花园"]))[0]
+		d.read(d.reportAs(owner, "路灯不亮")).Lacks(door)
+		id := d.reportAs(owner, "我家厨房有煤气味")
+		wantText(t, "her home", d.read(id).Text("reporter_homes", 0), door)
+		d.Get(d.openCommunity(), cases+id).Want(200).Lacks(door)
+
+		host := d.report("楼道里很脏")
+		d.Post(owner, ownCasesPath+"/"+host+"/me-too", object{"text": "我家厨房有煤气味"}).Want(200)
+		wantText(t, "her home in a merged report", d.read(host).Text("merged_reports", 0, "reporter_homes", 0), door)
+		d.answerDirectly(d.clerk, id).Want(200).Lacks(door)
 	})
 }
 

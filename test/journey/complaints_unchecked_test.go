@@ -153,11 +153,11 @@ func TestOnlyTheStreetRulesOutADangerInAReportAboutTheCommunity(t *testing.T) {
 	eachDangerDesk(t, func(_ *testing.T, d dangerDesk) {
 		community := d.openCommunity()
 		about := d.speakReport("about_community", true)
-		d.Get(community, cases+about).Want(200).Lacks("rule-out-danger")
-		d.ruleOut(community, about).Code(403, "street_must_check")
+		d.ruleOut(community, about).Want(404)
 
 		host := d.report("下水道堵塞")
 		d.act(about, "merge", "into", host).Want(200)
+		d.Get(community, cases+host).Want(200).Lacks("rule-out-danger")
 		d.ruleOut(community, host).Code(403, "street_must_check")
 		d.read(host).Has("rule-out-danger")
 		d.ruleOut(d.clerk, host).Want(200)

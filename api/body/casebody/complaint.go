@@ -101,8 +101,8 @@ type CaseBody struct {
 	Suspected   model.Danger `json:"suspected_danger,omitempty" enum:"@danger" doc:"the danger that the report's text suggests, although the resident said that nobody is in danger"`
 	LastMessage string       `json:"last_message,omitempty" enum:"staff,resident" doc:"who wrote the last message, while the case is open or merged into another"`
 
-	Secret          bool   `json:"secret,omitempty" doc:"true if the case is secret (保密): departments get neither the reporter's name and numbers nor her door"`
-	AboutCommunity  bool   `json:"about_community,omitempty" doc:"true if the resident says that the case is about the community office"`
+	Secret          bool   `json:"secret,omitempty" doc:"true if the case is secret (保密): departments and the community get neither the reporter's name and numbers nor her door"`
+	AboutCommunity  bool   `json:"about_community,omitempty" doc:"true if the case is about the community office"`
 	OwnCaseID       string `json:"own_case_id,omitempty" doc:"for a joined case: the id of the caller's own case that was merged (并案) into this one"`
 	LiftPlanID      string `json:"lift_plan_id,omitempty" doc:"the id of the lift plan to which an owner objects"`
 	OutsideRecordID string `json:"outside_record_id,omitempty" doc:"the id of the outside record (线下登记) to which an owner objects"`

@@ -37,6 +37,10 @@ func (h *handlers) registerActions(a *api.API) {
 		model.HandleCases, http.StatusOK), h.summarizeCase)
 	api.Handle(a, action("tell", "record that a closed case's reporter was told, or could not be reached",
 		model.CallBackCases, http.StatusOK), h.recordCall)
+	api.Handle(a, action("mark-secret", "make a case secret, or mark it as about the community",
+		model.ConductCases, http.StatusOK), h.markSecret)
+	api.Handle(a, action("pass-on", "edit the outward texts of a hidden reporter, and pass her held words on",
+		model.ConductCases, http.StatusOK), h.passOn)
 	api.HandleOn(a, h.onComplaint(staff.GetRoute("/complaints/{id}/handover.pdf", tag,
 		"the printed handover with deadline, photos and a reply slip", model.ConductCases)), h.printHandover)
 	api.Handle(a, staff.GetRoute("/streets", tag, "the streets to which a case can be passed on", model.ConductCases),
@@ -123,6 +127,24 @@ func (h *handlers) recordCall(ctx context.Context, in *struct {
 	}
 }) (*api.Body[openedCase], error) {
 	return h.answerWithCase(ctx)(h.Complaints.RecordCall(ctx, api.Caller(ctx), in.ID, in.Body.Reached, in.Body.Text))
+}
+
+func (h *handlers) markSecret(ctx context.Context, in *struct {
+	api.IDPath
+	Body struct {
+		AboutCommunity bool   `json:"about_community,omitempty" doc:"true also marks the case as about the community. If the community has it, it returns to the street with its deadline"`
+		Text           string `json:"text,omitempty" maxLength:"2000" doc:"a note, visible only to staff"`
+	}
+}) (*api.Body[openedCase], error) {
+	b := in.Body
+	return h.answerWithCase(ctx)(h.Complaints.MarkSecret(ctx, api.Caller(ctx), in.ID, b.AboutCommunity, b.Text))
+}
+
+func (h *handlers) passOn(ctx context.Context, in *struct {
+	api.IDPath
+	Body complaints.OutwardEdit
+}) (*api.Body[openedCase], error) {
+	return h.answerWithCase(ctx)(h.Complaints.PassOn(ctx, api.Caller(ctx), in.ID, in.Body))
 }
 
 func (h *handlers) printHandover(ctx context.Context, c *model.Complaint, in *struct {

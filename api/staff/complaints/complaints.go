@@ -63,10 +63,35 @@ type openedCase struct {
 	Contractors    []complaints.Contractor     `json:"contractors,omitempty" doc:"for an open case: the contractors at work in the case's estate"`
 	ContractorText string                      `json:"contractor_text,omitempty" doc:"the case's text for forwarding to a contractor, without the reporter's name, phone number and door number"`
 
-	OutwardText  *string `json:"outward_text,omitempty" doc:"for street staff, if the case is anonymous: the text that departments read"`
-	OutwardPlace *string `json:"outward_place,omitempty" doc:"with outward_text: the place that departments read"`
+	HiddenReporter
 
 	ComplexDays int `json:"complex_working_days,omitempty" example:"15" doc:"the time limit that assign applies with complex; absent if that would not move the deadline"`
+}
+
+// HiddenReporter says what is hidden of the reporter of a case, and shows the street what others read of her.
+type HiddenReporter struct {
+	HidesDoor bool `json:"hides_door,omitempty" doc:"true if the case is secret, and not a danger that the reporter or the street stated"`
+
+	OutwardText  *string                    `json:"outward_text,omitempty" doc:"for street staff, if the case is anonymous: the text that departments read"`
+	OutwardPlace *string                    `json:"outward_place,omitempty" doc:"with outward_text: the place that departments read"`
+	Additions    []complaints.ShownAddition `json:"outward_additions,omitempty" doc:"with outward_text: what they read of the reporter's later words"`
+	ReportHeld   bool                       `json:"report_held,omitempty" doc:"with outward_text: true while they read nothing of the report, because the street has not passed it on"`
+	ToPassOn     bool                       `json:"to_pass_on,omitempty" doc:"for street staff: true while words of the reporter wait for pass-on (转交)"`
+
+	Homes []string `json:"reporter_homes,omitempty" example:"示例小区1栋1单元301" doc:"for street staff, in an open danger: where the reporter lives, which need not be the site"`
+}
+
+func newHiddenReporter(o *complaints.CaseView) HiddenReporter {
+	body := HiddenReporter{HidesDoor: o.HidesDoor(), Homes: o.ReporterHomes}
+	if o.Outward == nil {
+		return body
+	}
+	body.OutwardText = &o.Outward.Text
+	body.OutwardPlace = &o.Outward.Place
+	body.Additions = o.Outward.Additions
+	body.ReportHeld = o.Outward.IsHeld
+	body.ToPassOn = o.Outward.IsTask
+	return body
 }
 
 // mergedReport is the original report of a case that was merged into another (并案).
@@ -84,6 +109,8 @@ type mergedReport struct {
 	Steps    []casebody.CaseStep `json:"steps"`
 
 	AboutCommunity bool `json:"about_community,omitempty"`
+	Secret         bool `json:"secret,omitempty"`
+	HiddenReporter
 }
 
 // answerWithCase returns a function that converts a changed case to a response, or returns err if it is not nil.
@@ -109,11 +136,7 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		AcceptDue: api.Time(c.AcceptDueAt).Format(time.RFC3339), FirstDue: api.Time(c.FirstDueAt).Format(time.RFC3339),
 		Robot: h.Complaints.DescribeRobot(c), StreetCode: model.StreetOf(c.AreaCode), WithoutAccount: o.WithoutAccount,
 		StreetOnly: o.StreetOnly, Untold: o.Untold, Contractors: o.Contractors, ContractorText: o.ContractorText,
-		NeedsVisit: c.NeedsVisit(), ComplexDays: o.ComplexDays,
-	}
-	if o.Outward != nil {
-		body.OutwardText = &o.Outward.Text
-		body.OutwardPlace = &o.Outward.Place
+		NeedsVisit: c.NeedsVisit(), ComplexDays: o.ComplexDays, HiddenReporter: newHiddenReporter(&o),
 	}
 	if o.Community != nil {
 		body.Community = &casebody.DepartmentBody{Code: o.Community.Code, Name: o.Community.Name}
@@ -122,7 +145,8 @@ func (h *handlers) openedCase(ctx context.Context, c *model.Complaint) (*api.Bod
 		m := casebody.NewOpenedCase(merged, h.Complaints.Now())
 		body.Merged = append(body.Merged, mergedReport{ID: m.ID, Number: m.Number, Text: m.Text, Estate: m.Estate,
 			Place: m.Place, Callable: m.Callable, Channel: merged.Channel, Files: m.Files, Steps: m.Steps,
-			Wordless: m.Wordless, Summary: m.Summary, AboutCommunity: m.AboutCommunity})
+			Wordless: m.Wordless, Summary: m.Summary, AboutCommunity: m.AboutCommunity, Secret: m.Secret,
+			HiddenReporter: newHiddenReporter(&merged)})
 	}
 	if c.CloseCategory != "" && c.Status == complaint.Submitted {
 		body.Choices = []string{c.ProposedCategory, c.CloseCategory}
@@ -151,10 +175,12 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Place     string            `json:"place,omitempty" maxLength:"200"`
 		Name      string            `json:"name,omitempty" maxLength:"50"`
 		Phone     string            `json:"phone,omitempty" maxLength:"40"`
-		Anonymous bool              `json:"anonymous,omitempty" doc:"true makes the case secret (保密): departments get no name, number or door of the reporter"`
+		Anonymous bool              `json:"anonymous,omitempty" doc:"true makes the case secret (保密): it goes to the street, and neither departments nor the community get a name, number or door of the reporter"`
 		Files     []string          `json:"file_ids,omitempty" maxItems:"9"`
 		Voice     string            `json:"voice_id,omitempty" maxLength:"64"`
 		Danger    model.Danger      `json:"danger,omitempty" enum:"@danger"`
+
+		AboutCommunity bool `json:"about_community,omitempty" doc:"true marks the case as about the community office. It is then secret, and the community cannot open it"`
 	}
 }) (*api.Body[casebody.FiledBody], error) {
 	b := in.Body
@@ -162,6 +188,7 @@ func (h *handlers) fileComplaint(ctx context.Context, in *struct {
 		Kind: b.Kind, Channel: b.Channel, Words: b.Text, Category: b.Category,
 		EstateID: b.EstateID, Place: b.Place,
 		Files: b.Files, Voice: b.Voice, Danger: b.Danger, Name: b.Name, Phone: b.Phone, Secret: b.Anonymous,
+		AboutCommunity: b.AboutCommunity,
 	})
 	if err != nil {
 		return nil, err

@@ -4,6 +4,7 @@ import (
 	"context"
 	"io"
 	"net/http"
+	"slices"
 
 	"gongdi/api"
 	"gongdi/api/staff"
@@ -34,12 +35,17 @@ func (h *handlers) importTickets(ctx context.Context, in *struct {
 	api.Upload
 	DryRun  bool   `query:"dry_run" doc:"returns the import report without filing any case"`
 	Columns string `query:"columns" maxLength:"8000" doc:"a JSON object that maps column letters to meanings: {\"A\":\"ticket\",\"Sheet1!E\":\"text\"}; the other meanings are title, name, phone, kind, place, estate, category, time, due, anonymous, public, state, ignore"`
+
+	AboutCommunity []string `query:"about_community,explode" maxItems:"200" doc:"the numbers of the tickets that are about the community, or true for all. Tickets whose words accuse it are marked anyway"`
 }) (*ticketsAnswer, error) {
 	content, size, _, err := in.Content()
 	if err != nil {
 		return nil, err
 	}
-	came, err := h.Complaints.ImportTickets(ctx, api.Caller(ctx), content, size, in.Columns, in.DryRun)
+	isMarked := func(ticket string) bool {
+		return slices.Contains(in.AboutCommunity, ticket) || slices.Contains(in.AboutCommunity, "true")
+	}
+	came, err := h.Complaints.ImportTickets(ctx, api.Caller(ctx), content, size, in.Columns, isMarked, in.DryRun)
 	if err != nil {
 		return nil, err
 	}

@@ -101,6 +101,7 @@ var Columns = append([]Column{
 	{"departments", []string{"code", "valid_from"}, "contact_name", "department.contact_name"},
 	{"departments", []string{"code", "valid_from"}, "contact_phone", "department.contact_phone"},
 	{"complaint_steps", []string{"id"}, "words", "complaint_step.words"},
+	{"complaint_steps", []string{"id"}, "outward_text", "complaint_step.outward_text"},
 	{"assessment_objections", []string{"id"}, "words", "assessment_objection.words"},
 	{"assessment_objections", []string{"id"}, "answer", "assessment_objection.answer"},
 	{"supervision_visits", []string{"id"}, "findings", "supervision_visit.findings"},
