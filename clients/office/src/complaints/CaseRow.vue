@@ -22,7 +22,8 @@ const due = computed(() => {
       <span><b class="cut" :title="title">{{ title }}</b><em v-if="isOpen(props.case)" :class="{ late: props.case.overdue || props.case.danger }">{{ due }}</em></span>
       <small><span class="cut" :title="props.case.estate">{{ props.case.estate }} {{ props.case.building }}</span><span>{{ CODES.complaint_status[props.case.status] }}</span></small>
       <small v-if="props.case.me_too_text"><span class="cut" :title="props.case.me_too_text">邻居说：{{ props.case.me_too_text }}</span></small>
-      <span v-if="isSuspected || hasAddition || props.case.unchecked || props.case.me_too" class="marks">
+      <span v-if="props.case.secret || isSuspected || hasAddition || props.case.unchecked || props.case.me_too" class="marks">
+        <span v-if="props.case.secret" class="tag late">保密</span>
         <span v-if="props.case.me_too" class="tag note">{{ props.case.me_too }} 位邻居也遇到</span>
         <span v-if="props.case.unchecked" class="tag wait">{{ CODES.unchecked_kind[props.case.unchecked.kind] }}</span>
         <span v-if="isSuspected" class="tag late">疑似险情</span>

@@ -17,6 +17,8 @@ import ContractorNote from './ContractorNote.vue'
 import HandoverNote from './HandoverNote.vue'
 import MediationCard from './MediationCard.vue'
 import MergedReport from './MergedReport.vue'
+import OutwardNote from './OutwardNote.vue'
+import ReporterHomes from './ReporterHomes.vue'
 import ReportFiles from './ReportFiles.vue'
 import { isByStaff, isOpen, isUnassigned, isUnresolved, sayHidden, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
@@ -66,8 +68,7 @@ const days = useQuery(async () => {
 })
 const running = computed(() => !!c.value && isOpen(c.value))
 const isSharedWithStreet = computed(() => session.member!.role === 'community' && !!c.value && isUnassigned(c.value) && !c.value.outside_record_id && steps.value.includes('direct-answer'))
-const isAccused = computed(() => session.member!.role === 'community' && !!c.value?.about_community)
-const hasOtherOutward = computed(() => c.value?.outward_text !== undefined && (c.value.outward_text !== (c.value.summary || c.value.text) || c.value.outward_place !== (c.value.place ?? '')))
+const isOutsider = computed(() => session.member!.role === 'community' && !!c.value?.secret)
 const additions = computed(() => c.value?.steps.filter((s) => s.step === 'message' && s.by === 'resident') ?? [])
 // The note on unchecked reports then has the report's own files.
 const isFilingUnchecked = computed(() => !!c.value?.unchecked && c.value.steps[0]?.by === 'resident' && Date.parse(c.value.steps[0].at) >= Date.parse(c.value.unchecked.since))
@@ -110,7 +111,13 @@ async function changed() {
       <template v-if="c">
         <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? sayHidden(c) : c.contact_masked }} <span v-if="c.secret" class="tag late">保密</span> <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
         <h2 class="words">{{ c.summary || c.text }} <span v-if="c.summary" class="tag note">工作人员记录</span> <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span> <span v-if="c.me_too" class="tag note">{{ c.me_too }} 位邻居也遇到</span></h2>
-        <p v-if="hasOtherOutward && taking !== 'assign'" class="soft said outward">部门看到的：{{ c.outward_text }}{{ c.outward_place && `（${c.outward_place}）` }}</p>
+        <ReporterHomes v-if="c.reporter_homes" :homes="c.reporter_homes" :is-hidden="c.secret" />
+        <p v-if="running && c.danger && c.hides_door" class="told">
+          这个险情不是本人或街道提出的，本人门牌仍然隐去。
+          <button v-if="c.actions.includes('pass-on')" class="link" @click="begin('mark-danger')">确认是险情，给出门牌</button>
+          <template v-else>需要门牌的，请马上联系街道。</template>
+        </p>
+        <OutwardNote v-if="c.actions.includes('pass-on') && taking !== 'assign' && taking !== 'merge'" :report="c" @changed="changed" />
         <ReportFiles v-if="!isFilingUnchecked" :id="id" :files="c.files" />
         <UncheckedNote v-if="c.unchecked" :case="c" :unchecked="c.unchecked" @mark="begin('mark-danger')" @changed="changed" />
         <CaseSummary v-if="c.actions.includes('summarize')" :id="id" :summary="c.summary" :asks="running" @changed="changed" />
@@ -119,8 +126,8 @@ async function changed() {
         <p v-if="c.suspected_danger && !c.danger" class="told">
           <b>疑似险情：{{ CODES.danger[c.suspected_danger] }}。</b>居民回答当时已没有危险，按普通诉求办理。{{ running ? '核实有危险的，请点“标为险情”。' : '' }}
         </p>
-        <p v-if="c.last_message === 'resident'" class="told ok said"><b>居民有补充：</b>{{ additions[additions.length - 1]?.text || '照片，见办理经过' }}</p>
-        <p v-else-if="c.last_message" class="told">已给居民留言，尚未回话。期限照常计算。</p>
+        <p v-if="c.last_message === 'resident' && !c.to_pass_on" class="told ok said"><b>居民有补充：</b>{{ additions[additions.length - 1]?.text || '照片，见办理经过' }}</p>
+        <p v-else-if="c.last_message === 'staff'" class="told">已给居民留言，尚未回话。期限照常计算。</p>
         <p v-if="isUnresolved(c)" class="told">回访时居民说没有解决。要继续办的，由街道点“撤回答复”，本件恢复办理。</p>
         <ContractorNote v-if="c.contractors?.length" :key="c.contractor_text" :contractors="c.contractors" :text="c.contractor_text" />
         <HandoverNote v-if="running" :id="id" :number="c.number" :departments="c.without_account" :printable="c.actions.includes('handover')">
@@ -155,15 +162,15 @@ async function changed() {
         <AbsorbForm v-if="taking === 'absorb'" :case="c" @changed="absorbed" @close="taken" />
         <StepForm v-else-if="taking && !writingTo" :key="taking" :case="c" :step="taking" @taken="taken" @close="taking = undefined" />
         <p v-else class="acts">
-          <button v-for="step in steps.slice(0, MOST_BUTTONS)" :key="step" :class="{ go: step === offer?.next && !taking }" @click="begin(step)">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
-          <MenuButton v-if="!isAccused || steps.length > MOST_BUTTONS" words="更多" class="more-steps">
+          <button v-for="step in steps.slice(0, MOST_BUTTONS)" :key="step" :class="{ go: step === offer?.next && !taking && !c.to_pass_on }" @click="begin(step)">{{ stepWords(step).words }} <span v-if="keyOf(step)" class="key-cap" aria-hidden="true">{{ keyOf(step) }}</span></button>
+          <MenuButton v-if="!isOutsider || steps.length > MOST_BUTTONS" words="更多" class="more-steps">
             <button v-for="step in steps.slice(MOST_BUTTONS)" :key="step" @click="begin(step)">{{ stepWords(step).words }}</button>
-            <button v-if="!isAccused" @click="revealing = true">查看联系方式</button>
-            <CorrectButton v-if="session.member!.rights.includes('complaints.file') && !isAccused" :id="id" of="complaints" :name="c.number" @corrected="taken" />
+            <button v-if="!isOutsider" @click="revealing = true">查看联系方式</button>
+            <CorrectButton v-if="session.member!.rights.includes('complaints.file') && !isOutsider" :id="id" of="complaints" :name="c.number" @corrected="taken" />
           </MenuButton>
         </p>
-        <MergedReport v-for="report in c.merged_reports" :key="report.id" :report="report">
-          <CaseSummary v-if="report.wordless && !(report.about_community && session.member!.role === 'community')" :id="report.id" :summary="report.summary" :asks="running" @changed="changed" />
+        <MergedReport v-for="report in c.merged_reports" :key="report.id" :report="report" @changed="changed">
+          <CaseSummary v-if="report.wordless && (!report.secret || session.member!.role === 'street')" :id="report.id" :summary="report.summary" :asks="running" @changed="changed" />
           <StepForm v-if="taking && writingTo === report.id" :case="c" step="message" :merged-id="report.id" @taken="taken" @close="taking = undefined" />
           <button v-else-if="isOpen(c.progress ?? c) && report.channel === 'mini_program'" class="link" @click="begin('message', report.id)">给这位居民留言</button>
         </MergedReport>
@@ -172,7 +179,7 @@ async function changed() {
           <button v-if="c.steps.some(isByStaff)" class="link" :aria-pressed="correcting" @click="correcting = !correcting">记录有误</button>
         </div>
         <CaseHistory :id="id" :steps="c.steps" :correcting="correcting" @corrected="changed" />
-        <MediationCard v-if="session.member!.rights.includes('complaints.mediate') && !isAccused" :id="id" />
+        <MediationCard v-if="session.member!.rights.includes('complaints.mediate') && !isOutsider" :id="id" />
         <RevealDialog v-if="revealing" title="联系方式" :headings="[...(hasMerged ? ['编号'] : []), '姓名', '电话', '地点', ...(revealsDoor ? ['留言的住户'] : []), ...(revealsAdditions ? ['居民的补充'] : [])]" :reveal="reveal" @close="revealing = false" />
       </template>
     </LoadState>
@@ -187,7 +194,7 @@ async function changed() {
 .more-steps :deep(.entries) { right: auto; left: 0; }
 .more-steps .correct { align-self: stretch; margin: 0; }
 .more-steps .correct :deep(button) { width: 100%; padding: 6px 15px; color: inherit; text-align: left; text-decoration: none; }
-.related, .told, .outward { margin-bottom: 12px; }
+.related, .told { margin-bottom: 12px; }
 .related { display: flex; flex-wrap: wrap; gap: 14px; }
 .history-head { display: flex; align-items: baseline; justify-content: space-between; }
 summary { cursor: pointer; }

@@ -1,9 +1,10 @@
 <script setup lang="ts">
-import { reactive } from 'vue'
+import { reactive, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { useAction } from '../api/action'
 import { allPages, api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import { session } from '../api/session'
 import KeptNote from '../drafts/KeptNote.vue'
 import { useKept } from '../drafts/useKept'
 import ActionNote from '../parts/ActionNote.vue'
@@ -15,7 +16,8 @@ import DangerChoice from './DangerChoice.vue'
 // the words.
 const router = useRouter()
 const NO_ESTATE = 'no-estate'
-const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '', anonymous: false })
+const form = reactive({ kind: 'complaint' as const, channel: '' as 'call' | 'walk_in', estate_id: '', place: '', name: '', phone: '', text: '', danger: '', anonymous: false, about_community: false })
+const handedIn = ref<Schema['FiledBody']>() // a secret case, which the community that filed it cannot open
 const kept = useKept('complaints', form)
 kept.open()
 const estates = useQuery(() => want(allPages.GET('/api/v1/staff/estates')))
@@ -24,6 +26,7 @@ const file = useAction(async () => {
   const body = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== '' && value !== NO_ESTATE)) as Omit<typeof form, 'danger'>
   const filed: Schema['FiledBody'] = await want(api.POST('/api/v1/staff/complaints', { body }))
   kept.finish()
+  if (filed.secret && session.member!.role === 'community') return void (handedIn.value = filed)
   await router.push('/complaints/' + filed.id)
 })
 </script>
@@ -33,7 +36,13 @@ const file = useAction(async () => {
     <template #crumb><RouterLink to="/complaints">投诉</RouterLink> / 新诉求</template>
   </PageHead>
   <KeptNote :kept="kept" />
-  <form class="card" @submit.prevent="file.run">
+  <section v-if="handedIn" class="card" role="status">
+    <h2>已登记，编号 {{ handedIn.number }}</h2>
+    <p>这是保密件，已交给街道，由街道联系本人。请把编号告诉本人。{{ handedIn.about_community ? '社区不能查看对社区的意见。' : handedIn.danger ? '这是险情，社区可以在“险情”里看到隐去姓名和电话的内容。' : '街道派给社区以后，社区才能看到。' }}</p>
+    <p v-if="handedIn.emergency_numbers.length" class="told late">先打电话：{{ handedIn.emergency_numbers.map((n) => `${n.label} ${n.number}`).join('、') }}</p>
+    <p class="ends"><RouterLink class="button go" to="/complaints">返回投诉</RouterLink></p>
+  </section>
+  <form v-else class="card" @submit.prevent="file.run">
     <div class="form">
       <label class="w">事项<textarea v-model="form.text" rows="4" required maxlength="2000" placeholder="按居民原话填写，系统自动匹配主办部门。" /></label>
       <label>小区<select v-model="form.estate_id" required><option value="" disabled>请选择</option><option :value="NO_ESTATE">不在小区里</option><option v-for="e in estates.data.value?.items" :key="e.id" :value="e.id">{{ e.name }}</option></select></label>
@@ -45,7 +54,8 @@ const file = useAction(async () => {
     </div>
     <p class="ticks secrecy">
       <label><input v-model="form.anonymous" type="checkbox" /> 本人要求保密</label>
-      <span class="soft">部门和交办单上隐去姓名、电话和本人门牌（险情保留门牌）；街道和社区照常联系。</span>
+      <label><input v-model="form.about_community" type="checkbox" /> 反映的是社区或者社区工作人员</label>
+      <span class="soft">勾了任何一项，都先交街道，只有街道能看原话、联系本人；部门和社区看不到姓名、电话和本人门牌（险情保留门牌）。</span>
     </p>
     <ActionNote :refused="file.refused.value" />
     <p class="ends"><RouterLink class="button" to="/complaints">返回</RouterLink><button class="go" :disabled="file.busy.value">登记</button></p>

@@ -21,14 +21,16 @@ const props = defineProps<{ case: Case; step: Exclude<Step, 'absorb'>; mergedId?
 const emit = defineEmits<{ taken: []; close: [] }>()
 const id = props.mergedId ?? props.case.id
 const words = stepWords(props.step)
-const form = reactive<Act & { street_code?: string }>({ text: words.usual ?? '' })
+const form = reactive<Act & { street_code?: string; about_community?: boolean }>({ text: words.usual ?? '' })
 if (words.needs === 'department') form.department = props.case.department.code
 const sorts = props.step === 'accept' || props.step === 'assign'
 if (sorts) {
   form.category = props.case.category_choices?.length ? '' : props.case.category
   form.danger = ''
 }
-const proposed = props.step === 'assign' ? { outward_text: props.case.outward_text, outward_place: props.case.outward_place } : {}
+if (props.step === 'mark-danger' && props.case.danger) form.danger = props.case.danger
+if (words.needs === 'secrecy') form.about_community = !!props.case.secret
+const proposed = props.step === 'assign' || props.step === 'merge' ? { outward_text: props.case.outward_text, outward_place: props.case.outward_place } : {}
 Object.assign(form, proposed)
 if (words.needs === 'category') form.category = ''
 const repliers = props.case.without_account?.filter((d) => !d.answered) ?? []
@@ -37,7 +39,8 @@ if (props.step === 'answer' && isLeadOnPaper(props.case)) form.in_own_name = tru
 if (props.step === 'direct-answer') form.direct = true
 const closes = ['direct-answer', 'answer', 'refuse'].includes(props.step)
 const isReachable = !!props.case.phone_masked || props.case.channel !== 'mini_program'
-const mayTell = closes && isReachable && session.member!.rights.includes('complaints.call_back')
+const knowsReporter = !props.case.secret || session.member!.role === 'street'
+const mayTell = closes && isReachable && knowsReporter && session.member!.rights.includes('complaints.call_back')
 if (mayTell) form.told = false
 const files = ref<File[]>([])
 const kept = useKept(`step ${id} ${props.step}`, form)
@@ -99,6 +102,9 @@ const take = useAction(async (more: Act = {}) => {
       <label><input v-model="form.complex" type="checkbox" /> 复杂事项，按{{ complexTerm }}办理</label>
       <span v-if="form.complex" class="soft">仍从反映时算起，居民会看到新的期限。</span>
     </p>
+    <p v-if="words.needs === 'secrecy'" class="ticks tell">
+      <label><input v-model="form.about_community" type="checkbox" :disabled="props.case.secret" /> 反映的是社区或者社区工作人员</label>
+    </p>
     <p v-if="words.effect && !(form.direct && props.case.outside_record_id)">{{ words.effect }}</p>
     <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
     <OutwardFields v-if="proposed.outward_text !== undefined" v-model:text="form.outward_text" v-model:place="form.outward_place" :is-secret="props.case.secret" />
@@ -118,7 +124,7 @@ const take = useAction(async (more: Act = {}) => {
         <button type="button" :disabled="take.busy.value || !form.text" @click="take.run({ granted: false })">不同意</button>
         <button type="button" class="go" :disabled="take.busy.value || !form.text" @click="take.run({ granted: true })">同意延期</button>
       </template>
-      <button v-else class="go" :disabled="take.busy.value">{{ words.words }}</button>
+      <button v-else class="go" :disabled="take.busy.value">{{ words.needs !== 'secrecy' ? words.words : form.about_community ? '标为对社区的意见' : '改为保密' }}</button>
     </p>
   </form>
 </template>

@@ -21,14 +21,16 @@ const sheets = computed(() => [...new Set(unknown.value.map((column) => column.s
 const answers = ref<Record<string, string>>({})
 const named = computed(() => JSON.stringify(answers.value, (_, name) => name || undefined))
 const previewed = ref('')
+const aboutCommunity = ref<string[]>([]) // the tickets that the clerk has ticked
 
 function forgetColumns() {
   unknown.value = []
   answers.value = {}
+  aboutCommunity.value = []
 }
 
 async function send(file: File, dry_run: boolean) {
-  const query = { dry_run, columns: named.value }
+  const query = { dry_run, columns: named.value, about_community: dry_run ? undefined : aboutCommunity.value }
   try {
     const report = await want(api.POST('/api/v1/staff/complaint-imports', { params: { query }, body: formOf(file) }))
     unknown.value = report.unknown_columns
@@ -74,15 +76,20 @@ async function send(file: File, dry_run: boolean) {
       <p>{{ report.rows }} 行：新登记 {{ report.filed }} 件，已登记过 {{ report.known }} 件，已办结 {{ report.closed }} 件。</p>
       <table v-if="report.items.length" class="t tight">
         <thead>
-          <tr><th>工单编号</th><th>承办部门</th><th>办理期限</th><th>小区</th><th>来电人</th></tr>
+          <tr><th>工单编号</th><th>内容</th><th>承办部门</th><th>办理期限</th><th>小区</th><th>来电人</th><th>反映社区</th></tr>
         </thead>
         <tbody>
           <tr v-for="(ticket, i) in report.items" :key="i">
             <td>{{ ticket.ticket_12345 }}</td>
+            <td>{{ ticket.gist }}</td>
             <td>{{ ticket.department.name }}</td>
             <td>{{ dayAndTime(ticket.due_at) }}</td>
             <td>{{ ticket.estate_id ? '已关联' : '未关联' }}</td>
-            <td>{{ ticket.anonymous ? '对部门保密' : '部门可见' }}</td>
+            <td>{{ ticket.secret || aboutCommunity.includes(ticket.ticket_12345) ? '对部门和社区保密' : ticket.anonymous ? '不给部门电话' : '部门可见' }}</td>
+            <td>
+              <template v-if="ticket.about_community">是</template>
+              <input v-else v-model="aboutCommunity" type="checkbox" :value="ticket.ticket_12345" :aria-label="`${ticket.ticket_12345} 反映的是社区`" />
+            </td>
           </tr>
         </tbody>
       </table>

@@ -3,6 +3,8 @@ import type { StaffMember } from '../api/session'
 import { CODES } from '../words'
 
 export type Case = Schema['StaffOpenedCase']
+/** A case, or one that is merged into it. */
+export type Report = Case | Schema['StaffMergedReport']
 export type Act = Schema['StaffActBody']
 
 /** What a step is called, who takes it, and what is said with it. */
@@ -11,7 +13,7 @@ interface StepWords {
   roles?: string[] // without them the case's `actions` say who may
   label: string
   usual?: string // what is mostly said
-  needs?: 'department' | 'working_days' | 'into' | 'result' | 'reason' | 'danger' | 'street' | 'category' | 'replier'
+  needs?: 'department' | 'working_days' | 'into' | 'result' | 'reason' | 'danger' | 'street' | 'category' | 'replier' | 'secrecy'
   effect?: string // what follows from it
   files?: string // the label of its attachments, if it takes any
 }
@@ -49,6 +51,10 @@ export const STEPS = {
   },
   transfer: { words: '转交其他街道', label: '转交的理由，居民会看到', needs: 'street', effect: '编号和期限不变，由对方重新受理。转交后本街道不再能查看。' },
   split: { words: '拆分', label: '要分出去的那件事，居民会看到', needs: 'category', effect: '分出的事另有编号，期限从最初反映时算起。原件的分类和险情不变。' },
+  'mark-secret': {
+    words: '保密或对社区的意见', label: '说明，居民看不到', usual: '按保密办理。', needs: 'secrecy',
+    effect: '此后部门和社区看不到本人的姓名、电话和门牌，不能撤销。对社区的意见，社区不能再查看；正由社区办理的，收回街道重新派单，期限不变。社区已经答复的，请再点“撤回答复”。',
+  },
   unmerge: { words: '撤销并案', label: '撤销的理由，居民会看到', effect: '恢复并入前的状态和本件自己的期限；期限已过的，算作超期。' },
   'withdraw-answer': { words: '撤回答复', label: '撤回的理由，居民会看到', effect: '本件恢复办理，期限不变。居民的评价继续计入统计，直到居民重新评价。' },
 } satisfies Record<string, StepWords>
@@ -63,8 +69,8 @@ export const isUnassigned = (c: Pick<Case, 'status'>): boolean => ['submitted', 
 
 /** Who does not get what of the reporter of an anonymous case. */
 export function sayHidden(c: Case): string {
-  const readers = c.about_community ? '对部门和社区' : '对部门'
-  return readers + (c.secret && !c.danger ? '隐去姓名、电话和本人门牌' : '隐去姓名和电话')
+  const readers = c.secret ? '对部门和社区' : '对部门'
+  return readers + (c.hides_door ? '隐去姓名、电话和本人门牌' : '隐去姓名和电话')
 }
 
 export const isLeadOnPaper = (c: Case) => !!c.without_account?.some((d) => d.lead)

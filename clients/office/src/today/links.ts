@@ -13,6 +13,7 @@ const LISTS: Partial<Record<Job['code'], string>> = {
   endings: '/endings', ending_tasks: '/endings', data_requests: '/data-requests', content_checks: '/content-checks',
   vouchers: '/funds', pay_accounts: '/funds', doubts: '/doubts', bindings_unlisted: '/bindings?tab=unlisted',
   cases: '/complaints', cases_due: '/complaints?list=due_today', cases_overdue: '/complaints?list=overdue',
+  cases_held: '/complaints?list=held',
   cases_untold: '/complaints?list=untold', waiting_answers: '/waiting-answers',
 }
 

@@ -37,13 +37,13 @@ export const hasWords = (text: string): boolean => /[A-Za-z\u3400-\u9fff]/.test(
 
 /** sayWordlessSent says who has a report without words, and that nobody may open it at once. */
 export function sayWordlessSent(kind: Wordless, filed: Filed): { status: string; warning: string } {
-  const office = filed.estate_id && !filed.about_community ? '社区' : '街道'
+  const office = filed.estate_id && !filed.secret ? '社区' : '街道'
   if (kind === 'voice') return { status: `录音交给${office}了`, warning: `${office}的人会听，但不一定马上。` }
   return { status: `照片交给${office}了`, warning: `${office}的人会看照片，但不一定马上。` }
 }
 
 /** sayRecipients names the offices that are told of a danger. */
-export function sayRecipients(filed: Pick<Schema['CaseBody'], 'practice' | 'estate_id'>): string {
+export function sayRecipients(filed: Pick<Schema['CaseBody'], 'practice' | 'estate_id' | 'about_community'>): string {
   if (filed.practice) return '这是练习，没有报给任何人'
-  return filed.estate_id ? '已经报给社区和街道' : '已经报给街道'
+  return filed.estate_id && !filed.about_community ? '已经报给社区和街道' : '已经报给街道'
 }
