@@ -102,6 +102,7 @@ const (
 	FallingDanger  Danger = "falling"  // 高空坠物
 	TrappedInLift  Danger = "lift"     // 电梯困人
 	FireDanger     Danger = "fire"     // 火情
+	ShaftDanger    Danger = "shaft"    // 井口敞开: a manhole, drain or septic tank without a sound cover
 	InjuryDanger   Danger = "injury"   // 有人可能受伤: any other risk of injury
 )
 

@@ -55,7 +55,7 @@ var demoCases = []demoCase{
 		{complaint.Answer, 20}, {complaint.Rate, 18}, {complaint.Archive, 4}}},
 	{"下水道又堵了", "供电局家属院", "", 14, []demoStep{{complaint.Accept, 13.9}, {complaint.Assign, 13.8}, {complaint.Take, 13},
 		{complaint.Answer, 6}, {complaint.Reopen, 2}}},
-	{"下水道井盖缺失", "东门新村", "", 40, []demoStep{{complaint.Accept, 39.8}, {complaint.Assign, 39.5}, {complaint.Take, 39},
+	{"下水道井盖下沉", "东门新村", "", 40, []demoStep{{complaint.Accept, 39.8}, {complaint.Assign, 39.5}, {complaint.Take, 39},
 		{complaint.Answer, 36}, {complaint.Rate, 35}, {complaint.Archive, 30}}},
 	{"下水道开裂，院内积水", "粮站大院", "", 52, []demoStep{{complaint.Accept, 51.8}, {complaint.Assign, 51.5}, {complaint.Take, 51},
 		{complaint.Answer, 33}, {complaint.Rate, 32}, {complaint.Archive, 29}}}, // late

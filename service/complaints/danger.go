@@ -20,6 +20,7 @@ import (
 var DangerWords = map[model.Danger]string{
 	model.GasDanger: "燃气泄漏", model.ElectricDanger: "触电", model.FallingDanger: "高空坠物",
 	model.TrappedInLift: "电梯困人", model.FireDanger: "火情", model.InjuryDanger: "有人可能受伤",
+	model.ShaftDanger: "井口敞开",
 }
 
 var errNoDanger = fault.New(fault.Conflict, ErrStep.Code, "这件诉求现在不是险情，无需解除")

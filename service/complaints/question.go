@@ -46,6 +46,7 @@ var dangerQuestions = map[model.Danger]struct{ text, hint, yes, no string }{
 	model.FallingDanger:  {"现在还有要掉、要倒的吗？", "离远了再答，不要走近看", "还有", "没看到"},
 	model.TrappedInLift:  {"现在还有人困在电梯里吗？", "打完电话再答", "还有人", "没有人"},
 	model.FireDanger:     {"现在还看得到火或烟吗？", "安全了再答，不要回去看", "看得到", "看不到"},
+	model.ShaftDanger:    {"现在口子还敞着吗？", "不要走到边上去看", "还敞着", "盖上了"},
 	model.InjuryDanger:   {"现在还有人等着救吗？", "打完电话再答", "还有人", "没有人"},
 }
 

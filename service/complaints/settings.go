@@ -224,9 +224,22 @@ func (s *Service) Numbers(ctx context.Context, caller model.Caller) ([]model.Eme
 
 func numberKey(n model.EmergencyNumber) string { return string(n.Danger) + " " + n.Label }
 
+// shaftNumbers are the numbers for an open shaft, unless an administrator has set others. The police come first, because
+// they fence it off at any hour.
+var shaftNumbers = []model.EmergencyNumber{
+	{Danger: model.ShaftDanger, Number: "110", Label: "报警", Sort: 1},
+	{Danger: model.ShaftDanger, Number: "119", Label: "下井救人", Sort: 2},
+	{Danger: model.ShaftDanger, Number: "120", Label: "急救", Sort: 3},
+}
+
 func readNumbers(db *gorm.DB, area string) (rows []model.EmergencyNumber, err error) {
 	if err := db.Raw("SELECT * FROM emergency_numbers").Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the emergency numbers: %w", err)
+	}
+	for _, n := range shaftNumbers {
+		if !slices.ContainsFunc(rows, func(set model.EmergencyNumber) bool { return numberKey(set) == numberKey(n) }) {
+			rows = append(rows, n)
+		}
 	}
 	rows, err = ownNumbers.Overlay(db, area, rows, numberKey)
 	slices.SortFunc(rows, func(a, b model.EmergencyNumber) int {

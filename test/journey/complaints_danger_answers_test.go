@@ -23,6 +23,7 @@ func TestADangerIsFiledFirstAndNoAnswerAboutThePresentLowersIt(t *testing.T) {
 			{"楼道里有很重的煤气味", "gas", "no", "现在还闻得到煤气味吗？", "闻不到"},
 			{trappedInLift, "lift", "no", "现在还有人困在电梯里吗？", "没有人"},
 			{"阳台瓷砖往下掉，砸到车", "falling", "unsure", "现在还有要掉、要倒的吗？", "说不准"},
+			{"大门口的井盖不见了，井有一人多深", "shaft", "yes", "现在口子还敞着吗？", "还敞着"},
 			{"小孩掉进化粪池了", "injury", "yes", "现在还有人等着救吗？", "还有人"},
 		} {
 			filed := d.Post(d.resident, ownCasesPath, object{"text": c.text, "estate_id": d.estates["临江花园"]}).Want(201)

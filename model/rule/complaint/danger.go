@@ -48,22 +48,32 @@ func FindDangers(text string, day quantity.Date) []string {
 }
 
 // findDangers returns the kinds of danger (险情) that a complaint's text reports, each with the keyword rule that matched
-// best. The highest weight comes first, and an injury comes last. Some rules match the mere mention of an object, with
-// no sign that it is dangerous. Such a rule is used only if no other danger, apart from an injury, is found.
+// best. The highest weight comes first, then an injury, and then an open shaft. Some rules match the mere mention of an
+// object, with no sign that it is dangerous. Such a rule is used only if no other danger, apart from an injury, is found.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
+	shaft, isOpen := r.findOpenShaft()
 	for _, t := range r.rankTerms() {
-		if slices.ContainsFunc(found, func(d danger) bool { return d.kind() == t.kind() || t.weight == hintWeight }) {
+		isNeedless := t.weight == hintWeight && (isOpen || len(found) > 0)
+		if isNeedless || slices.ContainsFunc(found, func(d danger) bool { return d.kind() == t.kind() }) {
 			continue
 		}
 		if places := r.findPresent(t); places != nil {
 			found = append(found, danger{t, l.quote(places)})
 		}
 	}
-	if injury, stated := l.findInjury(); stated {
+	injury, isHurt := l.findInjury()
+	if isHurt {
 		found = append(found, injury)
 	}
-	return found
+	if !isOpen {
+		return found
+	}
+	// A cover that has broken or dropped also reads as something that falls.
+	if i := slices.IndexFunc(found, func(d danger) bool { return d.kind() == "falling" }); i >= 0 && !isHurt {
+		return slices.Insert(found, i, shaft)
+	}
+	return append(found, shaft)
 }
 
 // rankTerms returns the keyword rules whose required words all occur in the text, by descending weight.

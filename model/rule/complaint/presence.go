@@ -33,7 +33,7 @@ var exactDay = regexp.MustCompile(`^\d+月\d+`)
 // such as 裂开 (cracked), which is why the field with its position is called state.
 type mention struct {
 	*reading
-	kind  string // gas, fire, lift, electric, falling or injury
+	kind  string // gas, fire, lift, electric, falling, injury or shaft
 	state span
 	// before and after are the parts of the clause on either side of the danger keyword. They are at most frameReach
 	// and negationReach characters long, respectively.

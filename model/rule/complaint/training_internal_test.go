@@ -73,7 +73,7 @@ func countGrams(examples string) map[gram]gramCount {
 		fields := strings.Split(strings.TrimSpace(line)+"\t", "\t")
 		for g := range readPassage(fields[0]).distinctGrams() {
 			count := counts[g]
-			if fields[2] == "" || fields[2] == "injury" { // the classifier judges things, not people
+			if slices.Contains([]string{"", "injury", "shaft"}, fields[2]) { // their rules do not use the classifier
 				count.calm++
 			} else {
 				count.danger++

@@ -22,6 +22,7 @@ const shown = computed(() => {
   // Where the kind is unknown, the gas company takes the place of the police.
   if (props.kind === 'unchecked' && numbers.length > 3) return numbers.filter((n) => n.number !== police.number)
   if (numbers.length) return numbers
+  if (props.kind === 'shaft') return [police, rescue, ambulance]
   return props.kind === 'injury' ? [ambulance, rescue, police] : [rescue, ambulance, police]
 })
 const advice = computed(() => adviceFor(props.kind))
