@@ -78,6 +78,7 @@ type Filing struct {
 	// Name and Phone identify the reporter.
 	Name, Phone string
 	Secret      bool      // the reporter asks for secrecy (保密); her words may ask for it too
+	NoCalls     bool      // the caller does not want departments to call her; her words may say so too
 	Ticket      string    // ticket number of the 12345 hotline
 	At          time.Time // when the 12345 hotline received the case; zero means now
 	Due         time.Time // the 12345 hotline's deadline; if zero, the category's time limit applies
@@ -266,6 +267,7 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 		setSecret(c)
 	}
 	c.ContactName = s.Vault.Encrypt(contactName, f.Name)
+	c.Anonymous = c.Anonymous || f.NoCalls || refusesCalls(f.Words)
 	if f.Phone != "" {
 		phone, sound := roster.CleanPhone(f.Phone)
 		if !sound {

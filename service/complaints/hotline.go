@@ -239,6 +239,9 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 				!r.HasValue(anonymousColumn, publicColumn)
 			out.filed, err = t.insertTicket(ctx, tx, filing, taken)
 		}
+		if err == nil && out.same != nil && f.NoCalls && t.caller.Covers(out.same.AreaCode) {
+			err = stopCalls(tx, out.same)
+		}
 		if err == nil && t.dry {
 			return errDry
 		}

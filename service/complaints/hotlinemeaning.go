@@ -89,6 +89,18 @@ func (r row) readSecrecy() (secret bool, odd []workbook.Finding) {
 	return secret, odd
 }
 
+// refusesCalls reports whether a cell of an imported hotline row says that departments must not call the caller, by
+// itself or as the answer to its heading, such as 是否同意部门联系.
+func (r row) refusesCalls() bool {
+	for at, c := range r.Cells {
+		isAnswer := slices.Contains(noWords, roster.Fold(c.Text))
+		if refusesCalls(c.Text) || (isAnswer && refusesCalls(r.HeadingAt(at)+":否")) {
+			return true
+		}
+	}
+	return false
+}
+
 var (
 	closedState = regexp.MustCompile(`^(?:工单)?已?经?(?:办结|结案|结单|关闭|关单|归档|完结|撤销|撤单|撤诉|撤回|作废|取消|终止)(?:归档)?(?:[(,-].*)?$|` +
 		`^已(?:完成|解决|办理|处理|办)$|^(?:办理|处理)?(?:完成|完毕)$|^closed$`)

@@ -132,6 +132,7 @@ func (r row) toFiling(now time.Time, cal term.Calendar) (f Filing, wrong, odd []
 		return f, append(wrong, shifted), nil
 	}
 	f.Secret, odd = r.readSecrecy()
+	f.NoCalls = r.refusesCalls()
 	if title := r.Text(titleColumn); title != "" && !strings.Contains(f.Words, title) {
 		f.Words = strings.TrimSpace(title + "\n" + f.Words)
 	}

@@ -39,10 +39,10 @@ func redactReporter(text string, r redaction) string {
 		return replaceNumbers(text, maskMiddle)
 	}
 	for _, name := range r.names {
-		text = matchName(name).ReplaceAllString(text, redacted)
+		text = hideName(text, name, matchName(name))
 	}
 	for _, name := range findIntroducedNames(text) {
-		text = strings.ReplaceAll(text, name, redacted)
+		text = hideName(text, name, regexp.MustCompile(regexp.QuoteMeta(name)))
 	}
 	text = ownSurname.ReplaceAllString(text, "${1}"+redacted)
 	return r.hideDoors(replaceNumbers(text, hideNumber))

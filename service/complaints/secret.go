@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -44,8 +45,24 @@ func (s *Service) makeSecret(tx *gorm.DB, c *model.Complaint) error {
 	return nil
 }
 
-// followWish makes a stored case secret if one of its reporter's later texts asks for it.
+// stopCalls hides the reporter's name and numbers from departments, also in the cases that c was split from or into.
+func stopCalls(tx *gorm.DB, c *model.Complaint) error {
+	c.Anonymous = true
+	first := cmp.Or(c.SplitFrom, c.ID)
+	const update = "UPDATE complaints SET anonymous = ? WHERE id IN (?, ?) OR split_from IN (?, ?)"
+	if err := tx.Exec(update, true, c.ID, first, c.ID, first).Error; err != nil {
+		return fmt.Errorf("stop the calls of case %s: %w", c.ID, err)
+	}
+	return nil
+}
+
+// followWish makes a stored case secret, or stops departments' calls, if one of its reporter's texts asks for it.
 func (s *Service) followWish(tx *gorm.DB, c *model.Complaint, texts ...string) error {
+	if !c.Anonymous && slices.ContainsFunc(texts, refusesCalls) {
+		if err := stopCalls(tx, c); err != nil {
+			return err
+		}
+	}
 	if c.Secret || !slices.ContainsFunc(texts, asksForSecrecy) {
 		return nil
 	}
@@ -84,8 +101,8 @@ func (s *Service) readLaterTexts(db *gorm.DB, cases []model.Complaint) (map[stri
 	return texts, nil
 }
 
-// BackfillSecrets makes the stored cases secret whose texts ask for it. Earlier releases read that wish only in hotline
-// tickets, and in few wordings.
+// BackfillSecrets makes the stored cases secret whose texts ask for it, and stops the calls that they refuse. Earlier
+// releases read fewer wordings.
 func (s *Service) BackfillSecrets(ctx context.Context) error {
 	const next = "SELECT * FROM complaints WHERE id > ? ORDER BY id LIMIT 500"
 	for after := ""; ; {
@@ -118,10 +135,13 @@ func (s *Service) backfillSecretsOf(ctx context.Context, cases []model.Complaint
 		if err != nil {
 			return err
 		}
-		if c.Secret || !slices.ContainsFunc(append(later[c.ID], own.words, own.place, name), asksForSecrecy) {
+		texts := append(later[c.ID], own.words, own.place, name)
+		wantsSecrecy := !c.Secret && slices.ContainsFunc(texts, asksForSecrecy)
+		wantsNoCalls := !c.Anonymous && slices.ContainsFunc(texts, refusesCalls)
+		if !wantsSecrecy && !wantsNoCalls {
 			continue
 		}
-		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.makeSecret(tx, new(*c)) }); err != nil {
+		if err := store.Tx(ctx, s.DB, func(tx *gorm.DB) error { return s.followWish(tx, new(*c), texts...) }); err != nil {
 			return err
 		}
 	}
