@@ -41,7 +41,7 @@ fields:
   community: 社区名称
   count_until: 计票截止时间，此后封存
   created_at: 创建时间
-  danger: 险情：electric 用电，falling 坠落，fire 火灾，gas 燃气，injury 受伤，lift 电梯
+  danger: 险情：electric 用电，falling 坠落，fire 火灾，gas 燃气，injury 受伤，lift 电梯，shaft 井口敞开
   due_on: 缴款截止日期
   ended: 决定已失效：annulled 被撤销，replaced 被取代，partly_ended 部分失效
   ended_text: 失效说明，须显示在结论之前
@@ -177,7 +177,7 @@ schemas:
     answered_at: 回答时间
     decided_at: 核对时间
     instead: 已核实身份而回答没有计入时，说明计入的是哪一份、能否再答
-  PhoneAnswers:
+  TallyPhoneAnswers:
     counted: 核对通过且现在计入的份数；在意愿征询中属于 paper 渠道
     accepted: 核对通过的份数
     unmatched: 其中姓名与名册对不上的份数
@@ -628,7 +628,6 @@ schemas:
     own: 我与这笔认缴的关系
     pay_to: 收款账户，经另一人复核后才有
     remit_code: 转账附言，用于对账
-    payer: 缴款人，仅工作台可见
     received_fen: 已收，分；不扣退款，不含折价
     refunded_fen: 已退，分
     in_kind_fen: 出工、出物的折价，分
@@ -654,10 +653,6 @@ schemas:
     bank: 开户银行
     holder: 户名
     number: 账号
-  PayerNames:
-    ids: 缴款人编号
-    names: 脱敏的姓名
-    note: 与房屋或认缴的关系
   OwnSettlementBody:
     paused: 暂不按此补缴：结算已过时、表决结果待定，或者本户须重新签字
     reshared: 结算后份额有变，如有住户加入，已重新分摊

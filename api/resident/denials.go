@@ -5,6 +5,7 @@ import (
 
 	"gongdi/api"
 	"gongdi/api/body/doubtbody"
+	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/doubts"
 )
@@ -55,14 +56,20 @@ func (h *handlers) showEntryScan(ctx context.Context, t *doubts.Target, in *stru
 	return in.Show(ctx, h.Files, about, in.FileID)
 }
 
+// deniedBody is the doubt (存疑事项) that an owner's denial has raised.
+type deniedBody struct {
+	ID     string            `json:"id"`
+	Status model.DoubtStatus `json:"status" enum:"@doubt_status"`
+}
+
 func (h *handlers) denyEntry(ctx context.Context, t *doubts.Target, in *struct {
 	EntryID string `path:"entry_id"`
 	Body    *denialBody
-}) (*api.Body[doubts.DoubtState], error) {
+}) (*api.Body[deniedBody], error) {
 	var denial doubts.Denial
 	if in.Body != nil {
 		denial.Words = in.Body.Words
 	}
 	stored, err := h.Doubts.Deny(ctx, api.Caller(ctx), t, denial)
-	return api.Answer(stored), err
+	return api.Answer(deniedBody{ID: stored.ID, Status: stored.Status}), err
 }

@@ -152,9 +152,13 @@ func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
 	if err != nil {
 		return nil, err
 	}
-	body := fundbody.Overview(o)
-	if body.Uses, err = h.Funds.UsesOf(ctx, purpose.Purpose); err != nil {
+	uses, err := h.Funds.UsesOf(ctx, purpose.Purpose)
+	if err != nil {
 		return nil, err
+	}
+	body := fundbody.Overview(o)
+	for _, use := range uses {
+		body.Uses = append(body.Uses, fundbody.Use{Note: use.Note, Amount: use.Amount})
 	}
 	if purpose.Type == model.ForEstate {
 		works, err := h.Funds.ReadWorksMoney(ctx, purpose.ID)

@@ -13,8 +13,8 @@ import (
 
 // Use is the total amount spent for one stated reason (事由).
 type Use struct {
-	Note   string       `json:"note" doc:"the reason for the spending, as stated on the vouchers; may be empty"`
-	Amount quantity.Fen `json:"amount_fen"`
+	Note   string // the reason for the spending, as stated on the vouchers; may be empty
+	Amount quantity.Fen
 }
 
 // usesOfPurpose selects the note and amount of each booked expense of one lift or estate renewal. A reversed expense

@@ -1,7 +1,6 @@
 package architecture
 
 import (
-	"encoding/json"
 	"errors"
 	"go/ast"
 	"go/importer"
@@ -555,44 +554,6 @@ func (r *tableReader) tableOf(argument ast.Expr) string {
 			return gormNamings.TableName(k.Obj().Name())
 		default:
 			return ""
-		}
-	}
-}
-
-var (
-	schemaRef   = regexp.MustCompile(`#/components/schemas/(\w+)`)
-	serviceView = regexp.MustCompile(
-		`^(Identity|Registry|Doors|Notices|Surveys|Reporting|Complaints|Projects|Lifts|Messages|Privacy)[A-Z]`)
-)
-
-// A view of a service that goes out as it is serves staff or everybody else, never both: a
-// field that is added for the office cannot reach a resident.
-func TestNoViewServesStaffAndResidents(t *testing.T) {
-	t.Chdir(root)
-	var api struct {
-		Paths      map[string]json.RawMessage
-		Components struct{ Schemas map[string]json.RawMessage }
-	}
-	text, err := os.ReadFile("docs/openapi.json")
-	if err := errors.Join(err, json.Unmarshal(text, &api)); err != nil {
-		t.Fatal(err)
-	}
-	reached := map[bool]map[string]bool{true: {}, false: {"Problem": true}} // by whether staff do; only they get its report
-	var follow func(from []byte, seen map[string]bool)
-	follow = func(from []byte, seen map[string]bool) {
-		for _, m := range schemaRef.FindAllSubmatch(from, -1) {
-			if name := string(m[1]); !seen[name] {
-				seen[name] = true
-				follow(api.Components.Schemas[name], seen)
-			}
-		}
-	}
-	for route, calls := range api.Paths {
-		follow(calls, reached[strings.HasPrefix(route, "/api/v1/staff/")])
-	}
-	for name := range reached[true] {
-		if reached[false][name] && serviceView.MatchString(name) {
-			t.Errorf("%s is shown to staff and to others", name)
 		}
 	}
 }

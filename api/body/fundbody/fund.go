@@ -42,8 +42,20 @@ type OnlyIfBody struct {
 	Homes *int          `json:"min_homes,omitempty" minimum:"1" maximum:"10000" doc:"a condition of the pledge: at least this many homes must pay"`
 }
 
-// PledgeBody is a pledge (认缴) with its status and payment totals.
+// PledgeBody is a pledge (认缴) as a resident sees it.
 type PledgeBody struct {
+	PledgeFacts
+	Own *funds.OwnView `json:"own,omitempty" doc:"in a resident's list of pledges: how the pledge relates to the caller"`
+}
+
+// StaffPledgeBody is a pledge as staff see it.
+type StaffPledgeBody struct {
+	PledgeFacts
+	Payer *funds.PayerNames `json:"payer,omitempty" doc:"the people of the home who owe the pledge and receive its refunds"`
+}
+
+// PledgeFacts is the status and payment totals of a pledge, which residents and staff both see.
+type PledgeFacts struct {
 	ID          string          `json:"id"`
 	Status      funds.Status    `json:"status" enum:"@pledge_status"`
 	Purpose     PurposeBody     `json:"purpose"`
@@ -79,9 +91,7 @@ type PledgeBody struct {
 	Reversing        quantity.Fen `json:"reversing_fen,omitempty" doc:"the total of the receipts whose reversal awaits the second check"`
 	AwaitsSettlement bool         `json:"awaits_settlement,omitempty" doc:"true if the lift has ended with money spent and is not settled yet, so that the refund is an estimate"`
 
-	Gift  bool              `json:"gift,omitempty" doc:"true if the pledge is a personal gift (捐资), which stays with its giver when the home is sold"`
-	Payer *funds.PayerNames `json:"payer,omitempty" doc:"for staff: the people of the home who owe the pledge and receive its refunds"`
-	Own   *funds.OwnView    `json:"own,omitempty" doc:"in a resident's list of pledges: how the pledge relates to the caller"`
+	Gift bool `json:"gift,omitempty" doc:"true if the pledge is a personal gift (捐资), which stays with its giver when the home is sold"`
 
 	Arriving   quantity.Fen  `json:"arriving_fen,omitempty" doc:"the total of the receipts that await the second check"`
 	SaidPaidOn quantity.Date `json:"said_paid_on,omitempty" format:"date" doc:"the date on which the home reported having paid; omitted once a receipt is entered"`
@@ -119,10 +129,19 @@ type PartBody struct {
 	RefundDue quantity.Fen `json:"refund_due_fen,omitempty" doc:"for a pledge to a lift: the refund now payable to this source"`
 }
 
-// Pledge converts a pledge to its response body.
+// Pledge converts a pledge to its response body for a resident.
 func Pledge(p funds.PledgeView) PledgeBody {
+	return PledgeBody{PledgeFacts: newPledgeFacts(p), Own: p.Own}
+}
+
+// StaffPledge converts a pledge to its response body for staff.
+func StaffPledge(p funds.PledgeView) StaffPledgeBody {
+	return StaffPledgeBody{PledgeFacts: newPledgeFacts(p), Payer: p.Holder}
+}
+
+func newPledgeFacts(p funds.PledgeView) PledgeFacts {
 	st := p.Standing
-	b := PledgeBody{
+	b := PledgeFacts{
 		ID: p.ID, Status: st.Status, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID},
 		Version:     p.PlanVersion,
 		Contributor: ContributorBody{Type: p.Contributor, PropertyID: p.PropertyID, Label: p.Label, Name: p.ContributorName},
@@ -134,7 +153,7 @@ func Pledge(p funds.PledgeView) PledgeBody {
 		LapsesWhen: st.LapsesIf, Because: st.Because, DueOn: p.DueOn, Ground: p.Ground,
 		PayTo: AccountOf(p.PayTo), RemitCode: funds.RemitCode(p.ID), Words: funds.PledgeNotices[p.PurposeType],
 		CreatedAt: p.CreatedAt, OfferBody: OfferBody{Note: p.Note, Offer: p.OfferedKind()},
-		Gift: p.IsGift(), Payer: p.Holder, Own: p.Own,
+		Gift:     p.IsGift(),
 		Arriving: p.Arriving, SaidPaidOn: p.SaidPaidOn, Bill: NewBillBody(&p),
 	}
 	b.CollectionID, b.CollectionTitle = p.CollectionID, p.CollectionTitle
@@ -160,6 +179,20 @@ func AnswerWithPledge(p *funds.PledgeView, err error) (*api.Body[PledgeBody], er
 	return api.Answer(Pledge(*p)), nil
 }
 
+// AnswerStaffWithPledge is AnswerWithPledge for staff.
+func AnswerStaffWithPledge(p *funds.PledgeView, err error) (*api.Body[StaffPledgeBody], error) {
+	if err != nil {
+		return nil, err
+	}
+	return api.Answer(StaffPledge(*p)), nil
+}
+
+// Use is the total amount spent for one stated reason (事由).
+type Use struct {
+	Note   string       `json:"note" doc:"the reason for the spending, as stated on the vouchers; may be empty"`
+	Amount quantity.Fen `json:"amount_fen"`
+}
+
 // OverviewBody holds the totals pledged, received, refunded and spent for an estate or lift.
 type OverviewBody struct {
 	Pledged  quantity.Fen            `json:"pledged_fen" doc:"the total of the pledges that are still valid"`
@@ -172,7 +205,7 @@ type OverviewBody struct {
 	funds.HouseholdSums
 
 	Sources   []SourceTotalBody `json:"sources" doc:"the amounts received, refunded and spent, by funding source"`
-	Uses      []funds.Use       `json:"uses,omitempty" doc:"for residents: the expenses totalled by reason, limited to the 200 largest totals"`
+	Uses      []Use             `json:"uses,omitempty" doc:"for residents: the expenses totalled by reason, limited to the 200 largest totals"`
 	Published *PublishedLedger  `json:"published,omitempty" doc:"for residents: the notice in which the ledger was last published"`
 
 	Planned        []PlannedSumBody `json:"planned,omitempty" doc:"for residents of an estate: the sums that its published schemes plan for, the largest first; most of them never enter this ledger"`

@@ -23,8 +23,6 @@ type LiftSignatureBody struct {
 	At         time.Time        `json:"at"`
 	IsOutside  bool             `json:"outside,omitempty" doc:"true if the home signed the owners' own paper agreement instead of this version's text"`
 	Receipt    *LiftReceiptBody `json:"receipt,omitempty" doc:"the receipt for a signature or refusal that was given on the phone"`
-
-	Warnings []voting.SealWarning `json:"warnings,omitempty" doc:"the warnings returned on entering a paper that nobody was entitled to sign"`
 }
 
 // LiftReceiptBody is the office's signed receipt (回执) for a home's signature on a lift plan.

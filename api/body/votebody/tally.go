@@ -15,7 +15,6 @@ import (
 	"gongdi/model/rule/roster"
 	"gongdi/model/rule/vote"
 	"gongdi/service/voting/count"
-	"gongdi/service/waiting/answercount"
 )
 
 // Tally is the vote count (计票) of a motion, for both residents and staff. Counts that are secret until the result is
@@ -57,11 +56,11 @@ type Tally struct {
 	Quorum   *Threshold `json:"quorum_threshold,omitempty"`
 	Approval *Threshold `json:"approval_threshold,omitempty" doc:"the approval threshold of a yes/no motion whose choices are shown. Unlike shortfall, it is based on the actual participants"`
 
-	Doubts *count.ResultDoubts `json:"doubts,omitempty" doc:"the summary of a sealed vote's doubted ballots (待核实), if there are any; for an assembly, only in the overall tally"`
+	Doubts *ResultDoubts `json:"doubts,omitempty" doc:"the summary of a sealed vote's doubted ballots (待核实), if there are any; for an assembly, only in the overall tally"`
 
 	Irregularities []string `json:"irregularities,omitempty" doc:"Chinese sentences on the departures from procedure that were known at the seal, such as an agent with too many papers; for an assembly, only in the overall tally"`
 
-	PhoneAnswers answercount.PhoneAnswers `json:"phone_answers,omitzero" doc:"the counts of unverified residents' answers, for a sealed poll that had any"`
+	PhoneAnswers TallyPhoneAnswers `json:"phone_answers,omitzero" doc:"the counts of unverified residents' answers, for a sealed poll that had any"`
 
 	DecisionEnd
 }
@@ -215,8 +214,9 @@ func RuleOf(r vote.Rule) Rule {
 // groups.
 func TallyOf(motionID string, t *count.Tally) Tally {
 	out := Tally{
-		Doubts: t.Doubts, Irregularities: t.Irregularities, PhoneAnswers: t.PhoneAnswers,
-		MotionID: motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
+		Doubts: newResultDoubts(t.Doubts), Irregularities: t.Irregularities,
+		PhoneAnswers: newTallyPhoneAnswers(t.PhoneAnswers),
+		MotionID:     motionID, Status: t.Status, AsOf: api.Time(t.AsOf), Rule: RuleOf(t.Rule),
 		Roll: CountOf(t.Totals.Roll), Participating: CountOf(t.Totals.Participating()), QuorumMet: t.Result.QuorumMet,
 		Cancelled: CancelledAt(t.CancelledAt, t.CancelReason), Altered: t.Altered, DecisionEnd: endOf(t.Ended),
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 type listedPledge struct {
-	fundbody.PledgeBody
+	fundbody.StaffPledgeBody
 	Certain bool         `json:"certain,omitempty" doc:"true if q clearly identifies this pledge's home and no other home in the list"`
 	Open    []openSource `json:"open,omitempty" doc:"with q: the amounts for which receipts can still be entered, by source"`
 }
@@ -24,7 +24,7 @@ type openSource struct {
 }
 
 func newListedPledge(p funds.PledgeView) listedPledge {
-	return listedPledge{PledgeBody: fundbody.Pledge(p)}
+	return listedPledge{StaffPledgeBody: fundbody.StaffPledge(p)}
 }
 
 func answerWithPledges(rows []funds.PledgeView, total int64, err error) (*api.Body[api.List[listedPledge]], error) {

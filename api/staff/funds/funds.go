@@ -90,7 +90,7 @@ func (b *pledgeRequest) toDraft() (funds.Draft, error) {
 }
 
 func (h *handlers) enterPledge(ctx context.Context,
-	in *struct{ Body pledgeRequest }) (*api.Body[fundbody.PledgeBody], error) {
+	in *struct{ Body pledgeRequest }) (*api.Body[fundbody.StaffPledgeBody], error) {
 	d, err := in.Body.toDraft()
 	if err != nil {
 		return nil, err
@@ -99,7 +99,7 @@ func (h *handlers) enterPledge(ctx context.Context,
 	if err != nil {
 		return nil, err
 	}
-	return fundbody.AnswerWithPledge(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
+	return fundbody.AnswerStaffWithPledge(h.Funds.Enter(ctx, api.Caller(ctx), p, d))
 }
 
 // PurposeQuery holds the query parameters that identify the lift plan or estate that money is for.
@@ -136,8 +136,8 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 }
 
 func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,
-	_ *api.IDPath) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.AnswerWithPledge(h.Funds.ReadStanding(ctx, pledge))
+	_ *api.IDPath) (*api.Body[fundbody.StaffPledgeBody], error) {
+	return fundbody.AnswerStaffWithPledge(h.Funds.ReadStanding(ctx, pledge))
 }
 
 func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -145,17 +145,17 @@ func (h *handlers) confirmPledge(ctx context.Context, pledge *model.Pledge, in *
 	Body *struct {
 		DueOn quantity.Date `json:"due_on,omitempty" format:"date" doc:"the date by which the money is due"`
 	}
-}) (*api.Body[fundbody.PledgeBody], error) {
+}) (*api.Body[fundbody.StaffPledgeBody], error) {
 	var dueOn quantity.Date
 	if in.Body != nil {
 		dueOn = in.Body.DueOn
 	}
-	return fundbody.AnswerWithPledge(h.Funds.Confirm(ctx, api.Caller(ctx), pledge, dueOn))
+	return fundbody.AnswerStaffWithPledge(h.Funds.Confirm(ctx, api.Caller(ctx), pledge, dueOn))
 }
 
 func (h *handlers) withdrawPledge(ctx context.Context, pledge *model.Pledge,
-	_ *api.IDPath) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.AnswerWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
+	_ *api.IDPath) (*api.Body[fundbody.StaffPledgeBody], error) {
+	return fundbody.AnswerStaffWithPledge(h.Funds.Withdraw(ctx, api.Caller(ctx), pledge))
 }
 
 func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *struct {
@@ -163,8 +163,8 @@ func (h *handlers) groundPledge(ctx context.Context, pledge *model.Pledge, in *s
 	Body struct {
 		Ground model.FiscalGround `json:"ground" enum:"@fiscal_ground"`
 	}
-}) (*api.Body[fundbody.PledgeBody], error) {
-	return fundbody.AnswerWithPledge(h.Funds.SetFiscalGround(ctx, api.Caller(ctx), pledge,
+}) (*api.Body[fundbody.StaffPledgeBody], error) {
+	return fundbody.AnswerStaffWithPledge(h.Funds.SetFiscalGround(ctx, api.Caller(ctx), pledge,
 		in.Body.Ground))
 }
 

@@ -21,17 +21,17 @@ import (
 // homePage is the overview of a home, for staff who serve a resident at the counter or on the telephone. Residents'
 // personal data is masked, but free text may still contain names. Votes show participation, never the choice.
 type homePage struct {
-	Home     sheetBody                `json:"home"`
-	Bindings []boundBody              `json:"bindings" doc:"the bindings of residents' accounts to the home"`
-	Past     []pastBinding            `json:"past_bindings" doc:"the bindings that are over but that the office has not ended; the office can still end them"`
-	Deaths   map[string]quantity.Date `json:"deaths" doc:"the day of death of each deceased owner, keyed by owner id"`
-	Former   []registry.FormerOwner   `json:"former_owners,omitempty"`
-	Hints    []roster.HintKind        `json:"note_hints,omitempty" enum:"@remark_hint" doc:"the events that the home's remark mentions and nobody has recorded"`
-	Contacts []maskedContact          `json:"contacts"`
-	Motions  []homeMotion             `json:"motions" doc:"the ten newest motions whose roll includes the home, without cancelled ones"`
-	Cases    []casebody.CaseBody      `json:"cases" doc:"the ten newest cases that residents bound to the home filed with a contact number; revealing all cases requires a reason"`
-	Pledges  []fundbody.PledgeBody    `json:"pledges"`
-	Raised   []stafffunds.RaiseBody   `json:"raised" doc:"the payments into the home's maintenance fund (续筹)"`
+	Home     sheetBody                  `json:"home"`
+	Bindings []boundBody                `json:"bindings" doc:"the bindings of residents' accounts to the home"`
+	Past     []pastBinding              `json:"past_bindings" doc:"the bindings that are over but that the office has not ended; the office can still end them"`
+	Deaths   map[string]quantity.Date   `json:"deaths" doc:"the day of death of each deceased owner, keyed by owner id"`
+	Former   []registry.FormerOwner     `json:"former_owners,omitempty"`
+	Hints    []roster.HintKind          `json:"note_hints,omitempty" enum:"@remark_hint" doc:"the events that the home's remark mentions and nobody has recorded"`
+	Contacts []maskedContact            `json:"contacts"`
+	Motions  []homeMotion               `json:"motions" doc:"the ten newest motions whose roll includes the home, without cancelled ones"`
+	Cases    []casebody.CaseBody        `json:"cases" doc:"the ten newest cases that residents bound to the home filed with a contact number; revealing all cases requires a reason"`
+	Pledges  []fundbody.StaffPledgeBody `json:"pledges"`
+	Raised   []stafffunds.RaiseBody     `json:"raised" doc:"the payments into the home's maintenance fund (续筹)"`
 }
 
 type boundBody struct {
@@ -131,7 +131,7 @@ func (h *handlers) showPage(ctx context.Context, in *api.IDPath) (*api.Body[home
 	if err != nil {
 		return nil, err
 	}
-	body.Pledges = api.ListOf(pledges, total, fundbody.Pledge).Items
+	body.Pledges = api.ListOf(pledges, total, fundbody.StaffPledge).Items
 	raised, err := h.Funds.Raises(ctx, in.ID)
 	if err != nil {
 		return nil, err

@@ -46,8 +46,8 @@ func ListChangedOutcomes(db *gorm.DB, m *model.Motion, ballotIDs []string,
 // ResultDoubts summarises, for a result's page, the ballots that may not be the owners' own: those still to be verified
 // (待核实) and those ruled invalid (作废) after the result was sealed. It names no home.
 type ResultDoubts struct {
-	Open       int      `json:"open"`
-	Struck     int      `json:"struck" doc:"the number of ballots ruled invalid after the seal; the signed count still includes them"`
-	Challenged bool     `json:"challenged" doc:"true if the ballots ruled invalid would change the outcome, and the street office has neither annulled nor upheld the decision"`
-	Notes      []string `json:"notes" doc:"Chinese sentences that describe open, struck and challenged, with the street office's reason if it upheld the decision"`
+	Open       int
+	Struck     int      // ruled invalid after the seal; the signed count still includes them
+	Challenged bool     // those would change the outcome, and the street has neither annulled nor upheld it
+	Notes      []string // sentences for residents
 }

@@ -16,7 +16,7 @@ import { recordBalance, SOURCES, type Ground, type Purpose, type Source } from '
 const props = defineProps<{ purpose: Purpose; estateId: string }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 type Contributor = Schema['ContributorBody']['type']
-type Kind = NonNullable<Schema['PledgeBody']['offer']>
+type Kind = NonNullable<Schema['StaffPledgeBody']['offer']>
 type Way = Source | Kind
 const form = reactive({ amount_fen: 0, source: 'cash' as Way, due_on: '', note: '' })
 const type = ref<Contributor>('household')

@@ -3,7 +3,7 @@ import type { Writer } from '../drafts/useEdit'
 import { CODES } from '../words'
 
 export type Purpose = Schema['PurposeBody']
-export type Pledge = Schema['PledgeBody']
+export type Pledge = Schema['StaffPledgeBody']
 export type Ground = NonNullable<Pledge['ground']>
 export type Source = Pledge['sources'][number]['source']
 

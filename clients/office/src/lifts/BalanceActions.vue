@@ -16,7 +16,7 @@ import { dateOf, fullDay, yuan } from '../words'
 const props = defineProps<{ settlementId: string; party: Schema['StaffSettledPartyBody'] }>()
 const emit = defineEmits<{ changed: [] }>()
 const params = { path: { id: props.party.pledge_id } }
-const pledge = ref<Schema['PledgeBody']>()
+const pledge = ref<Schema['StaffPledgeBody']>()
 const open = useAction(async () => (pledge.value = await want(api.GET('/api/v1/staff/pledges/{id}', { params }))))
 const signedOn = ref(dateOf())
 const scans = ref<File[]>([])
