@@ -50,6 +50,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 28, Name: "name the scrutineers of running votes", Run: s.Voting.Authority.BackfillScrutineerNames},
 		{Number: 29, Name: "rank the answers of tenants in running polls", Run: s.Doubts.BackfillReranks},
 		{Number: 30, Name: "find owners' mobile numbers in notices", Run: s.Notices.BackfillPhones, Background: true},
+		{Number: 31, Name: "find more wishes for secrecy, and those for no calls", Run: s.Complaints.BackfillSecrets},
 	}}
 }
 
