@@ -176,6 +176,7 @@ type Complaint struct {
 	// MergedDueAt is the deadline of another case that was merged into this case, if that deadline was the earlier of the
 	// two. Extending this case's deadline extends MergedDueAt too.
 	MergedDueAt  *time.Time
+	MissedDueAt  *time.Time // a deadline that had passed when its danger was lifted or the case was split off
 	RobotAfter   *time.Time // when to notify the group chat robot of the danger; nil if nothing is to be sent
 	RobotProblem string     // why the last attempt to notify the robot failed
 

@@ -298,7 +298,7 @@ func buildingIn(place string) string {
 
 // setDeadlines sets the case's deadlines, counted from c.DueFrom. If the 12345 hotline gave a deadline, that one is
 // used, plus any extension granted. A case marked as a danger (险情) gets the deadline for dangers instead, even if the
-// hotline gave another. An earlier deadline taken over from a merged case (并案) overrides all of these.
+// hotline gave another. An earlier deadline that was missed, or came with a merge (并案), overrides all of these.
 func setDeadlines(c *model.Complaint, cal term.Calendar) {
 	accept := cal.Deadline(c.DueFrom, 1, term.OfficeHours{Closes: c.Closes})
 	due := cal.Deadline(c.DueFrom, c.ResolveDays+c.ExtensionDays, term.OfficeHours{Closes: c.Closes})
@@ -324,8 +324,10 @@ func setDeadlines(c *model.Complaint, cal term.Calendar) {
 		later := cal.Deadline(*c.CentreDueAt, c.ExtensionDays, term.OfficeHours{})
 		c.DueAt, c.Provisional = later.At.UTC(), later.Provisional
 	}
-	if c.MergedDueAt != nil && c.MergedDueAt.Before(c.DueAt) {
-		c.DueAt, c.Provisional = *c.MergedDueAt, false
+	for _, latest := range []*time.Time{c.MergedDueAt, c.MissedDueAt} {
+		if latest != nil && latest.Before(c.DueAt) {
+			c.DueAt, c.Provisional = *latest, false
+		}
 	}
 	c.Alerts = 0
 	scheduleNextCheck(c, cal)

@@ -250,8 +250,8 @@ func (d *runningStep) markNeighboursDanger(kind model.Danger) error {
 	return d.markDanger(pickDanger(d.c.Danger, kind), "也遇到的邻居反映：", "")
 }
 
-// ClearDanger clears a case's danger status (解除险情), restores its normal deadline and notifies the office and the
-// residents.
+// ClearDanger clears a case's danger status (解除险情), restores its normal deadline unless it is overdue, and notifies
+// the office and the residents.
 func (s *Service) ClearDanger(ctx context.Context, caller model.Caller, id, reason string) (*model.Complaint, error) {
 	return s.changeOpenCase(ctx, caller, id, func(d *runningStep) error {
 		c := d.c
@@ -269,12 +269,13 @@ func (s *Service) ClearDanger(ctx context.Context, caller model.Caller, id, reas
 			return err
 		}
 		was := DangerWords[c.Danger]
+		holdMissedDeadline(c, d.at)
 		clearDanger(c)
 		cancelRobot(c)
 		renewTerm(c, d.at, cal)
 		d.act = StepRequest{Step: model.StepClearDanger, Words: reason}
 		d.step = model.ComplaintStep{Step: model.StepClearDanger,
-			Detail: "不再按“" + was + "”办理，最迟" + lastDay(c.DueAt, c.Provisional) + "答复"}
+			Detail: "不再按“" + was + "”办理，" + describeDue(c, d.at)}
 		return d.saveStep()
 	})
 }

@@ -80,9 +80,12 @@ func (d *runningStep) changeCategory() error {
 	if err != nil {
 		return err
 	}
+	if d.c.Overdue(d.at) {
+		category = keepTerm(category, d.c)
+	}
 	d.r.setCategory(d.c, category, estate)
 	d.c.CategoryBy = ""
-	setDeadlines(d.c, d.cal)
+	renewTerm(d.c, d.at, d.cal)
 	d.step.Detail = "分类改为“" + category.Label + "”。"
 	return nil
 }
@@ -159,6 +162,9 @@ func (d *runningStep) askExtension() error {
 	}
 	d.c.Extended, d.c.AskedDays = true, days
 	d.step.Detail = fmt.Sprintf("申请延期%d个工作日", days)
+	if d.c.Overdue(d.at) {
+		d.step.Detail += "；" + describeMissed(d.c)
+	}
 	return nil
 }
 
@@ -173,6 +179,17 @@ func (d *runningStep) decideExtension() error {
 	days, err := d.readExtensionDays(c.AskedDays)
 	if err != nil {
 		return err
+	}
+	history, err := readHistory(d.tx, c.ID)
+	if err != nil {
+		return err
+	}
+	if isExtensionLate(c, history, d.at) {
+		expected := d.cal.Deadline(d.at, days, term.OfficeHours{})
+		d.step.Detail = "同意再办" + strconv.Itoa(days) + "个工作日，预计" + lastDay(expected.At, expected.Provisional) + "答复；" +
+			describeMissed(c)
+		d.isProlonged = true
+		return nil
 	}
 	extendTerm(c, days, d.cal)
 	c.Promise = describeTerm(c)
@@ -254,14 +271,15 @@ func (d *runningStep) reopenCase() error {
 	return d.dropRetiredHandlers()
 }
 
-// restartTerm starts a new time limit for a case at the given time. It discards any extension and any deadline taken
-// over in a merge. If the case is marked as a danger (险情), the time limit for dangers starts again too.
+// restartTerm starts a new time limit for a case at the given time. It discards any extension, and any deadline that
+// was missed or taken over in a merge. If the case is a danger (险情), the time limit for dangers starts again too.
 func restartTerm(c *model.Complaint, from time.Time, cal term.Calendar) {
 	c.DueFrom = from
 	c.ExtensionDays = 0
 	c.DangerAt = nil
 	c.DangerDueAt = nil
 	c.MergedDueAt = nil
+	c.MissedDueAt = nil
 	setDeadlines(c, cal)
 }
 

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -44,7 +45,11 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		return ErrTooManyCases
 	}
 	db := s.DB.Read(ctx)
-	answers, err := readTexts(db, answersOf, slicex.Map(rows, func(l ListedCase) string { return l.ID }))
+	handled, err := listHandled(db, rows)
+	if err != nil {
+		return err
+	}
+	answers, err := readTexts(db, answersOf, slicex.Map(handled, func(c *model.Complaint) string { return c.ID }))
 	if err != nil {
 		return fmt.Errorf("read answers: %w", err)
 	}
@@ -61,9 +66,11 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, f Filter, w i
 		if err := ctx.Err(); err != nil {
 			return err
 		}
-		line, err := s.newCaseLine(db, &rows[i], matters[i], answers[rows[i].ID])
-		if err != nil {
-			return fmt.Errorf("write case %s: %w", rows[i].ID, err)
+		line := newCaseLine(&rows[i], handled[i], matters[i], s.Now())
+		if !line.AnsweredAt.IsZero() {
+			if line.Answer, err = s.readOutwardAnswer(db, handled[i], answers[handled[i].ID]); err != nil {
+				return fmt.Errorf("write case %s: %w", rows[i].ID, err)
+			}
 		}
 		line.Category = labels[rows[i].CategoryCode]
 		lines = append(lines, line)
@@ -94,32 +101,49 @@ func (s *Service) readOutwardAnswer(db *gorm.DB, c *model.Complaint, encrypted s
 	return filter.read(&answer)
 }
 
-func (s *Service) newCaseLine(db *gorm.DB, c *ListedCase, m matter, answer string) (document.CaseLine, error) {
-	said, err := s.readOutwardAnswer(db, &c.Complaint, answer)
-	if err != nil {
-		return document.CaseLine{}, err
+// listHandled returns, for each listed case, the case that the office works on: its main case if it is merged (并案), and
+// otherwise itself.
+func listHandled(db *gorm.DB, rows []ListedCase) ([]*model.Complaint, error) {
+	handled := make([]*model.Complaint, len(rows))
+	for i := range rows {
+		chain, err := loadChain(db, &rows[i].Complaint, readCase)
+		if err != nil {
+			return nil, err
+		}
+		handled[i] = chain.handled()
 	}
+	return handled, nil
+}
+
+// newCaseLine returns a case's row without its category and answer. The department, deadline and lateness are those of
+// the case handled, as in the statistics.
+func newCaseLine(c *ListedCase, handled *model.Complaint, m matter, now time.Time) document.CaseLine {
 	line := document.CaseLine{
 		Ticket: c.Ticket, Number: c.Number, Kind: KindWords[c.Kind], Estate: c.Estate,
 		Words:      describeMatter(m.words, m.summary),
 		Place:      m.place,
-		Department: c.DepartmentName, Status: StatusWords[c.Status], FiledAt: c.FiledAt, DueAt: c.DueAt,
-		Answer: said,
+		Department: handled.DepartmentName, Status: StatusWords[c.Status], FiledAt: c.FiledAt, DueAt: handled.DueAt,
 	}
-	if c.Provisional && c.Status.Open() {
-		line.DueAt = quantity.InstantWords(c.DueAt) + "（暂定）"
+	isMerged := handled.ID != c.ID
+	if isMerged {
+		line.MainNumber = handled.Number
+		line.MainStatus = StatusWords[handled.Status]
 	}
-	if c.AnsweredAt != nil {
-		line.AnsweredAt = *c.AnsweredAt
+	if handled.Provisional && handled.Status.Open() {
+		line.DueAt = quantity.InstantWords(handled.DueAt) + "（暂定）"
+	}
+	awaitsNextAnswer := isMerged && !handled.Status.HasAnswer() // A reopened answer may be older than the merge.
+	if handled.AnsweredAt != nil && !awaitsNextAnswer {
+		line.AnsweredAt = *handled.AnsweredAt
 	}
 	if c.HasRating() {
 		line.Rating = ratingOf(c.Stars, c.Resolved)
 	}
 	switch {
-	case c.Overdue(s.Now()):
+	case handled.Overdue(now):
 		line.Overdue = "是"
-	case isAnsweredLate(&c.Complaint):
+	case isAnsweredLate(handled), c.LateDepartment != "":
 		line.Overdue = "逾期答复"
 	}
-	return line, nil
+	return line
 }

@@ -31,7 +31,7 @@ var caseForNeighbours = fieldTable{
 		DangerDueAt MergedDueAt RobotAfter RobotProblem ProposedCategory CloseCategory FiledDanger SuspectedDanger
 		LastMessageBy SplitFrom AboutCommunity DangerAsked DangerLowerable RatedDepartment LateDepartment LiftPlanID
 		OutsideRecordID SurveyID ResponseID HasConcernTerm VoteClosesAt Unchecked Summary UntoldSince VisitHomeID Secret
-		OutwardText OutwardPlace DangerShowsDoor ReportHeld HeldSince`,
+		MissedDueAt OutwardText OutwardPlace DangerShowsDoor ReportHeld HeldSince`,
 }
 
 var rowForNeighbours = fieldTable{
@@ -71,7 +71,7 @@ var caseInSplit = fieldTable{
 		MergedInto Ticket Alerts NextAt DaysTaken UpdatedAt DangerAt DangerDueAt MergedDueAt RobotAfter RobotProblem
 		ProposedCategory CloseCategory FiledDanger SuspectedDanger LastMessageBy DangerAsked DangerLowerable
 		RatedDepartment LateDepartment LiftPlanID OutsideRecordID SurveyID ResponseID HasConcernTerm VoteClosesAt Unchecked
-		Summary UntoldSince OutwardText DangerShowsDoor ReportHeld HeldSince`,
+		MissedDueAt Summary UntoldSince OutwardText DangerShowsDoor ReportHeld HeldSince`,
 }
 
 func TestEveryFieldIsAllowedOrDeniedToNeighbours(t *testing.T) {

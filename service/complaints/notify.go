@@ -74,6 +74,9 @@ func (d *runningStep) chooseHeadline() string {
 	if isExtended || d.isProlonged {
 		return "要晚几天答复，请看哪天"
 	}
+	if d.act.Step == model.StepClearDanger && d.c.Overdue(d.at) {
+		return "不按急事办了，还在接着办"
+	}
 	return headlines[d.act.Step]
 }
 

@@ -127,6 +127,7 @@ func (d *runningStep) applyDangerAnswer(answer DangerAnswer) error {
 func (d *runningStep) lowerDanger() error {
 	c := d.c
 	alarmed := *c
+	holdMissedDeadline(c, d.at)
 	clearDanger(c)
 	cancelRobot(c)
 	c.SuspectedDanger = alarmed.Danger
@@ -138,7 +139,7 @@ func (d *runningStep) lowerDanger() error {
 		return err
 	}
 	step := &model.ComplaintStep{Step: model.StepClearDanger, OpenToResident: true,
-		Detail: "反映人说是以前的事，改为疑似险情，最迟" + formatDeadline(c) + "答复"}
+		Detail: "反映人说是以前的事，改为疑似险情，" + describeDue(c, d.at)}
 	if err := d.insertStep(d.tx, d.caller, c, step, ""); err != nil {
 		return err
 	}

@@ -44,9 +44,12 @@ func replayTerm(stored model.Complaint, history []model.ComplaintStep, merged []
 		case step.Step == model.StepMarkDanger && !isMergedDanger(&step):
 			setDanger(c, readMarkedDanger(step), step.At, cal)
 		case step.Step == model.StepClearDanger:
+			if stored.MissedDueAt != nil { // Earlier releases gave every lifted danger its normal deadline.
+				holdMissedDeadline(c, step.At)
+			}
 			clearDanger(c)
 			setDeadlines(c, cal)
-		case step.Step == complaint.DecideExtension && step.Detail != extensionRefused:
+		case step.Step == complaint.DecideExtension && step.Detail != extensionRefused && stored.ExtensionDays > 0:
 			extendTerm(c, stored.ExtensionDays, cal)
 		case step.Step == complaint.Reopen:
 			restartTerm(c, step.At, cal)
@@ -98,6 +101,10 @@ func readMarkedDanger(mark model.ComplaintStep) model.Danger {
 func dropMergedDeadline(c, with, without *model.Complaint) (changed bool) {
 	if c.MergedDueAt != nil && (without.MergedDueAt == nil || !isSameInstant(with.MergedDueAt, without.MergedDueAt)) {
 		c.MergedDueAt = without.MergedDueAt
+		changed = true
+	}
+	if c.MissedDueAt != nil && !isSameInstant(with.MissedDueAt, without.MissedDueAt) {
+		c.MissedDueAt = without.MissedDueAt
 		changed = true
 	}
 	if c.Danger != model.NoDanger &&

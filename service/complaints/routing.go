@@ -192,9 +192,7 @@ func setProposal(c *model.Complaint, p Proposal) {
 // limit is unchanged.
 func (r *routing) resetLead(c *model.Complaint, estate *model.Estate) {
 	if category, there := r.findCategory(c.CategoryCode); there {
-		category.ResolveDays = c.ResolveDays
-		category.Closes = c.Closes
-		r.setCategory(c, category, estate)
+		r.setCategory(c, keepTerm(category, c), estate)
 	}
 }
 
@@ -275,7 +273,8 @@ func describeTerm(c *model.Complaint) string {
 	if isUrgent(c) {
 		return "险情，2小时内处置"
 	}
-	if c.Danger != model.NoDanger || c.HasConcernTerm || c.MergedDueAt != nil && c.MergedDueAt.Equal(c.DueAt) {
+	isTakenOver := isSameInstant(c.MergedDueAt, &c.DueAt) || c.MissedDueAt != nil
+	if c.Danger != model.NoDanger || c.HasConcernTerm || isTakenOver {
 		return "最迟" + lastDay(c.DueAt, c.Provisional) + "办结并答复"
 	}
 	if c.CentreDueAt != nil && c.ExtensionDays == 0 {

@@ -100,6 +100,9 @@ func (d *runningStep) newSecondCase(categoryCode string) (*model.Complaint, erro
 		return nil, err
 	}
 	setDeadlines(c, d.cal)
+	if d.c.Overdue(d.at) {
+		holdMissedTerm(c, d.c, d.at, d.cal)
+	}
 	c.FirstDueAt = c.DueAt
 	return c, nil
 }

@@ -74,7 +74,7 @@ type runningStep struct {
 	joined *model.ComplaintJoin    // the caller's join record, if the caller is a neighbour who joined the case
 	author string                  // name of the department without an account for which the street enters the step
 
-	isProlonged  bool // the assignment has moved the deadline, because the case is complex
+	isProlonged  bool // the step has put off the answer: the case is complex, or late and given more days
 	goesOnAtOnce bool // the reporter's words are about a danger, so they are not held for the street
 	isForMerged  bool // the step follows from the words of a case that is merged into c
 }

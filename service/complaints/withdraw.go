@@ -116,7 +116,7 @@ func (d *runningStep) saveResumed() error {
 // formatDeadline formats a case's deadline as a date, or to the minute for an urgent danger or a deadline set by the
 // 12345 hotline.
 func formatDeadline(c *model.Complaint) string {
-	if isUrgent(c) || c.CentreDueAt != nil {
+	if isUrgent(c) || c.CentreDueAt != nil || c.MissedDueAt != nil {
 		return quantity.InstantWords(c.DueAt)
 	}
 	return lastDay(c.DueAt, c.Provisional)

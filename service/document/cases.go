@@ -27,7 +27,9 @@ type CaseFigures struct {
 // CaseFiguresNote explains how case statistics are counted. It is printed with them in the statistics workbook and in
 // reports.
 const CaseFiguresNote = "受理为按期办结、逾期（含逾期未办结）、在办未到期、不予受理之和。按期办结率以按期办结与逾期之和为基数。" +
-	"并案的各计一件，是否按期和主办部门随所并入的一件；重办的按重办后的期限计。尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
+	"并案的各计一件，是否按期和主办部门随所并入的一件。超期后改分类、申请延期或者解除险情的，仍计逾期。" +
+	"逾期答复的，重办后仍计逾期，计在原答复的部门；其他重办的按重办后的期限计。" +
+	"尚未派单、已退回和不予受理的计在街道；退回和重办计在退回和原答复的部门，合计中一件只计一次。" +
 	"满意为四星以上，基数为评价数。比例向下保留两位小数。"
 
 // daysCell returns the worksheet value for days, which is one of f's figures for the time taken to answer: f.Median or
@@ -127,6 +129,8 @@ type CaseLine struct {
 	// instead.
 	DueAt                   any
 	Answer, Rating, Overdue string
+	// MainNumber and MainStatus describe the case into which this one is merged (并案), if any.
+	MainNumber, MainStatus string
 }
 
 // CaseList writes cases as .xlsx, with the same filter and order as the list on screen. The main column headings are
@@ -136,10 +140,10 @@ func CaseList(w io.Writer, rows []CaseLine, from model.Provenance) error {
 	t := b.newSheet("诉求件", Head{"工单编号", 20}, Head{"诉求编号", 12}, Head{"诉求类型", 10}, Head{"诉求内容", 50}, Head{"分类", 16},
 		Head{"小区", 16}, Head{"地址", 20},
 		Head{"主办部门", 20}, Head{"状态", 12}, Head{"受理时间", 24}, Head{"办结期限", 24}, Head{"答复时间", 24}, Head{"办理结果", 50},
-		Head{"评价", 16}, Head{"是否逾期", 10})
+		Head{"评价", 16}, Head{"是否逾期", 10}, Head{"并入的主件", 14}, Head{"主件进展", 16})
 	for _, r := range rows {
 		t.addRow(r.Ticket, r.Number, r.Kind, r.Words, r.Category, r.Estate, r.Place, r.Department, r.Status, r.FiledAt,
-			r.DueAt, r.AnsweredAt, r.Answer, r.Rating, r.Overdue)
+			r.DueAt, r.AnsweredAt, r.Answer, r.Rating, r.Overdue, r.MainNumber, r.MainStatus)
 	}
 	t.finishSheet()
 	return b.writeFile(w)

@@ -51,6 +51,11 @@ const unreachable = computed(() => departments.data.value?.find((d) => d.code ==
 const streets = useQuery(async () => (words.needs === 'street' ? (await want(api.GET('/api/v1/staff/streets'))).items : []))
 const otherStreets = computed(() => streets.data.value?.filter((s) => s.code !== props.case.street_code))
 
+const effect = computed(() => {
+  if (!props.case.overdue) return words.effect
+  const changesCategory = sorts && form.category !== props.case.category
+  return changesCategory ? '本件已超期，改分类后期限不变，仍算超期。' : (words.overdueEffect ?? words.effect)
+})
 const mayBeComplex = computed(() => props.step === 'assign' && !!props.case.complex_working_days && !form.danger)
 const complexTerm = computed(() =>
   form.category === props.case.category ? ` ${props.case.complex_working_days} 个工作日` : '新类别的复杂事项期限',
@@ -105,7 +110,7 @@ const take = useAction(async (more: Act = {}) => {
     <p v-if="words.needs === 'secrecy'" class="ticks tell">
       <label><input v-model="form.about_community" type="checkbox" :disabled="props.case.secret" /> 反映的是社区或者社区工作人员</label>
     </p>
-    <p v-if="words.effect && !(form.direct && props.case.outside_record_id)">{{ words.effect }}</p>
+    <p v-if="effect && !(form.direct && props.case.outside_record_id)">{{ effect }}</p>
     <p v-if="form.in_own_name">这将记为街道自己的答复。{{ props.case.department.name }}交回的答复，请返回后点“登记部门答复”。</p>
     <OutwardFields v-if="proposed.outward_text !== undefined" v-model:text="form.outward_text" v-model:place="form.outward_place" :is-secret="props.case.secret" />
     <label>{{ words.label }}<textarea v-model="form.text" rows="3" required maxlength="2000" autofocus /></label>

@@ -15,6 +15,7 @@ interface StepWords {
   usual?: string // what is mostly said
   needs?: 'department' | 'working_days' | 'into' | 'result' | 'reason' | 'danger' | 'street' | 'category' | 'replier' | 'secrecy'
   effect?: string // what follows from it
+  overdueEffect?: string // what follows instead if the case is overdue
   files?: string // the label of its attachments, if it takes any
 }
 
@@ -27,8 +28,8 @@ export const STEPS = {
   take: { words: '签收', roles: HANDLERS, label: '说明', usual: '已签收。' },
   return: { words: '退回', roles: HANDLERS, label: '为什么不归本单位，应当归谁' },
   contact: { words: '已联系居民', roles: HANDLERS, label: '联系的情况' },
-  extend: { words: '申请延期', roles: HANDLERS, label: '为什么要延期，居民会看到', needs: 'working_days' },
-  'decide-extension': { words: '决定延期', roles: OFFICE, label: '理由，居民会看到' },
+  extend: { words: '申请延期', roles: HANDLERS, label: '为什么要延期，居民会看到', needs: 'working_days', overdueEffect: '本件已超期。获准后只告知居民预计答复的日子，期限不变，仍算超期。' },
+  'decide-extension': { words: '决定延期', roles: OFFICE, label: '理由，居民会看到', overdueEffect: '本件已超期。期限内提出的申请，同意后期限顺延；超期后提出的，期限不变，仍算超期。' },
   answer: { words: '答复居民', roles: HANDLERS, label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（选填）' },
   'direct-answer': {
     words: '直接答复', label: '答复，居民和也遇到的邻居会看到，请不要写姓名', files: '现场照片（选填）',
@@ -43,7 +44,7 @@ export const STEPS = {
     effect: '保留的那一件按其中最早的期限办理，险情随之转入。各件的居民仍可补充、评价和要求重办。并错了可以撤销。',
   },
   'mark-danger': { words: '标为险情', roles: HANDLERS, label: '现场情况，居民看不到', usual: '请立即到场处理。', needs: 'danger' },
-  'lift-danger': { words: '解除险情', roles: OFFICE, label: '解除的理由，居民会看到；解除后按普通诉求的期限办理' },
+  'lift-danger': { words: '解除险情', roles: OFFICE, label: '解除的理由，居民会看到', effect: '解除后按普通诉求的期限办理。', overdueEffect: '本件已超期，解除后期限不变，仍算超期。' },
   message: { words: '询问居民', label: '要问或要告诉居民的话，也遇到的邻居看不到', effect: '居民在手机上回话。等回话期间，办理期限照常计算。', files: '附图（选填）' },
   'record-reply': {
     words: '登记部门答复', label: '部门的答复，请不要写姓名', needs: 'replier', files: '现场照片（选填）',
