@@ -37,7 +37,7 @@ var caseForNeighbours = fieldTable{
 var rowForNeighbours = fieldTable{
 	kept:    `Estate CategoryName OverdueWords Joined`,
 	own:     `Complaint Gist Joins OwnCaseID`,
-	dropped: `NeighbourText`,
+	dropped: `IsCommunityFirst NeighbourText`,
 }
 
 var viewForNeighbours = fieldTable{
@@ -45,7 +45,7 @@ var viewForNeighbours = fieldTable{
 	own:  `Complaint Where Allowed Joins Steps`,
 	dropped: `Said Contact Phone RatingSaid Files Actions Related WithoutAccount Question Host OwnCaseID Merged Community
 		StreetOnly Wordless SummarySaid Gist Subject Untold Contractors ContractorText Outward ComplexDays
-		ReporterHomes`,
+		ReporterHomes IsCommunityFirst`,
 }
 
 var stepForNeighbours = fieldTable{

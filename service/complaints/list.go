@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/complaint"
+	"gongdi/service/support/messages"
 )
 
 func openStates() []complaint.State {
@@ -28,6 +29,8 @@ type ListedCase struct {
 	Joins        bool   // this is a neighbour's case that the reader joined
 	OwnCaseID    string // ID of the reader's own case that was merged into this one
 	OverdueWords string // how long the case is overdue, such as 超期 3 天; empty if it is not
+
+	IsCommunityFirst bool // the case is new, and its community will look at it first
 
 	Joined        int64  // how many neighbours have joined the case (我也遇到)
 	NeighbourText string // for staff: the start of the latest report that was merged into the case
@@ -158,7 +161,8 @@ func (s *Service) ListMine(ctx context.Context, caller model.Caller, offset, lim
 }
 
 const casesByID = `SELECT c.*, COALESCE((SELECT e.name FROM estates e WHERE e.id = c.estate_id), '') AS estate,
-(SELECT COUNT(*) FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined
+(SELECT COUNT(*) FROM complaint_joins j WHERE j.complaint_id = c.id) AS joined,
+c.area_code IN (` + messages.StaffedCommunities + `) AS is_community_first
 FROM complaints c WHERE c.id IN ?`
 
 // readCases returns the cases with the given IDs as list rows, in the order of ids.
@@ -169,6 +173,9 @@ func (s *Service) readCases(ctx context.Context, caller model.Caller, ids []stri
 	var rows []ListedCase
 	if err := s.DB.Read(ctx).Raw(casesByID, ids).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list cases: %w", err)
+	}
+	for i := range rows {
+		rows[i].IsCommunityFirst = rows[i].IsCommunityFirst && isForCommunity(&rows[i].Complaint)
 	}
 	places := make(map[string]int, len(ids))
 	for i, id := range ids {

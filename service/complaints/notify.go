@@ -125,6 +125,9 @@ func (d *runningStep) describeStep(c *model.Complaint) string {
 	if d.act.Step == complaint.Answer {
 		return d.step.ActorName + "答复了，" + number + "。"
 	}
+	if d.act.Step == complaint.Assign { // The message outlasts the department, which may return the case.
+		return number + "。属复杂事项，" + d.c.Promise
+	}
 	return number + "。" + d.step.Detail
 }
 

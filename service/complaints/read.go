@@ -52,6 +52,8 @@ type CaseView struct {
 	Joins        bool // this is a neighbour's case that the reader joined
 	Allowed      []complaint.Step
 
+	IsCommunityFirst bool // the case is new, and its community will look at it first
+
 	Street         string
 	Actions        []string // actions open to the reader, besides the status transitions in Allowed
 	Related        []RelatedCase
@@ -148,6 +150,9 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	}
 	street, _ := r.directory.FindStreet(c.AreaCode)
 	o.Street = street.Name
+	if o.IsCommunityFirst, err = isCommunityFirst(db, c); err != nil {
+		return CaseView{}, err
+	}
 	isNeighbour := caller.Kind == model.ResidentSession && c.ResidentID != caller.ID
 	if !isNeighbour {
 		if err := s.addActions(db, caller, &o, r.directory.HasSeveral()); err != nil {
@@ -160,6 +165,9 @@ func (s *Service) ReadCase(ctx context.Context, caller model.Caller, c *model.Co
 	if handled := cmp.Or(o.Host, c); caller.Kind == model.ResidentSession && handled.Overdue(s.Now()) {
 		if o.Telephone, err = findOfficeTelephone(db, r.directory.Division, handled.AreaCode); err != nil {
 			return CaseView{}, err
+		}
+		if c.Secret && !isNeighbour && o.Telephone != nil && o.Telephone.Office != "street" {
+			o.Telephone = nil // The community would learn who she is.
 		}
 	}
 	if isNeighbour {

@@ -93,6 +93,8 @@ type CaseBody struct {
 	Stars       int             `json:"stars,omitempty"`
 	Resolved    *bool           `json:"resolved,omitempty"`
 
+	HeldBy complaints.Holder `json:"held_by,omitempty" enum:"street,community,department" doc:"in a list and on a case's page: who has the case, or closed it. Before an assignment and after a return, department is only a proposal. For a merged case, see progress"`
+
 	OverdueWords string `json:"overdue_words,omitempty" example:"超期 3 天" doc:"in a list: how long the case is overdue, in working days, or for a danger in hours"`
 
 	Joined        int64  `json:"me_too" doc:"the number of neighbours who have joined the case (我也遇到), or whose reports were merged into it"`
@@ -146,6 +148,7 @@ func ListedCase(now time.Time) func(complaints.ListedCase) CaseBody {
 		body.CategoryIs, body.Gist, body.Joins = l.CategoryName, l.Gist, l.Joins
 		body.OwnCaseID = l.OwnCaseID
 		body.OverdueWords = l.OverdueWords
+		body.HeldBy = complaints.FindHolder(&l.Complaint, l.IsCommunityFirst)
 		body.Joined = l.Joined
 		body.NeighbourText = l.NeighbourText
 		return body
@@ -276,6 +279,8 @@ type CaseProgress struct {
 	Provisional bool            `json:"provisional"`
 	Overdue     bool            `json:"overdue"`
 	Danger      model.Danger    `json:"danger,omitempty" enum:"@danger"`
+
+	HeldBy complaints.Holder `json:"held_by,omitempty" enum:"street,community,department" doc:"who has the main case, or closed it"`
 }
 
 // NewOpenedCase converts the details of a case to the response body.
@@ -288,6 +293,7 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	}
 	body.OwnCaseID = o.OwnCaseID
 	body.Telephone = (*OfficeTelephone)(o.Telephone)
+	body.HeldBy = complaints.FindHolder(&o.Complaint, o.IsCommunityFirst)
 	body.Wordless = o.Wordless
 	body.Summary = o.SummarySaid
 	body.Gist = o.Gist
@@ -299,7 +305,7 @@ func NewOpenedCase(o complaints.CaseView, now time.Time) OpenedCase {
 	if host := o.Host; host != nil {
 		body.Progress = &CaseProgress{Status: host.Status, DueAt: host.DueAt, Provisional: host.Provisional,
 			Department: DepartmentBody{host.DepartmentCode, host.DepartmentName}, Danger: host.Danger,
-			Overdue: host.Overdue(now)}
+			Overdue: host.Overdue(now), HeldBy: complaints.FindHolder(host, false)}
 	}
 	body.CategoryIs, body.Joins = o.CategoryName, o.Joins
 	body.Related = slicex.Map(o.Related, func(related complaints.RelatedCase) RelatedCase { return RelatedCase(related) })

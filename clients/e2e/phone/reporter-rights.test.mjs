@@ -53,14 +53,39 @@ test('somebody who was satisfied still finds 没办好, which sends a danger fir
   await p.tap('办好了，满意')
   await p.tap('提交：办好了')
   await p.sees('一步一步')
+  await p.sees('您说：办好了，满意')
   await inspect(p, 'rated')
   await sayUnresolved(p, GAS)
   await p.sees('已经报给社区和街道')
   await p.sees('先到楼外')
   await p.tap('看办到哪一步')
   await p.sees('您说没办好，重新办')
+  await p.sees('您说：没办好。' + GAS)
+  await p.sees('5星，已解决')
   const { danger, stars } = await p.onlyCase()
   assert.deepEqual([danger, stars], ['gas', 1])
+})
+
+test('a returned case is with the street, and her 没办好 stays on it', async (t) => {
+  const p = await openReporter(t)
+  const { id } = await ask('POST', '/complaints', { text: '下水道堵了', secret: true }, p.token)
+  await p.go('report/case?id=' + id)
+  await p.sees('街道很快就看')
+  await takeSteps(id, 'accept', 'assign', 'return')
+  const department = new RegExp((await p.read(id)).department.name)
+  for (const page of ['report/list', 'report/case?id=' + id]) {
+    await p.revisit(page)
+    await p.sees('街道正在安排人办')
+    await p.lacks(department)
+  }
+  await p.sees('街道收到了')
+  await inspect(p, 'returned')
+
+  await takeSteps(id, 'assign', 'take', 'answer')
+  await p.revisit('report/case?id=' + id)
+  await sayUnresolved(p, '还是堵')
+  await p.sees('您说：没办好。还是堵')
+  await inspect(p, 'reopened')
 })
 
 test('a 没办好 that cannot reopen promises nothing, and its danger can be reported', async (t) => {

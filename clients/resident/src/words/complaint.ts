@@ -14,7 +14,7 @@ export const ownCaseOf = (answer: FilingAnswer): Filed | undefined => ('id' in a
 export const progressOf = (c: Listed): NonNullable<Case['progress']> => c.progress ?? c
 
 const steps: Record<string, (office: string, who: string) => string> = {
-  accept: () => '社区收到了',
+  accept: () => '街道收到了',
   assign: (o) => `交给了${o}`,
   take: (o) => `${o}接手了`,
   contact: (o, who) => `${o}联系了${who}`,
@@ -24,7 +24,6 @@ const steps: Record<string, (office: string, who: string) => string> = {
   reopen: (_, who) => `${who}说没办好，重新办`,
   rate: () => '您说了办得怎么样',
   refuse: () => '这件事不归这里办',
-  'call-back': (_, who) => `社区问了${who}`,
   'mark-danger': () => '按急事办',
   'lift-danger': (o) => `${o}改成按平常的事办`,
   archive: () => '办完了',
@@ -43,6 +42,7 @@ export interface Event {
   by?: string
   said?: string
   isMessage?: boolean
+  verdict?: string // what she said of an earlier answer
 }
 
 export const summaryMark = '工作人员记的'
@@ -57,12 +57,35 @@ function sayFiling(c: Case, isSplitOff: boolean): string {
   return (isSplitOff ? '街道从您说的话里分出：' : '您说：') + (c.text || '（录音）')
 }
 
+type Step = Case['steps'][number]
+
+/** isUndone reports whether the assignment steps[at] came to nothing: the case was returned, or went elsewhere. */
+function isUndone(c: Case, at: number): boolean {
+  const next = c.steps.slice(at + 1).find((s) => ['assign', 'take', 'answer'].includes(s.step))
+  if (!next) return progressOf(c).status !== 'assigned'
+  return next.step === 'answer' ? next.department !== c.steps[at].assigned_to : next.step === 'assign'
+}
+
+/** isOwnVerdict reports whether a step is her rating or her 没办好. Somebody else's comes without its words. */
+const isOwnVerdict = (s: Step): boolean => s.step === 'rate' || (s.step === 'reopen' && !!s.text)
+
+/** findVerdict returns her rating or 没办好 of the latest answer. */
+function findVerdict(c: Case): Step | undefined {
+  const last = c.steps.filter((s) => s.step === 'answer' || s.step === 'withdraw-answer' || isOwnVerdict(s)).pop()
+  return last && isOwnVerdict(last) ? last : undefined
+}
+
 /** eventsOf are the steps that tell somebody something, the newest first. */
 export function eventsOf(c: Case): Event[] {
   return c.steps
     .flatMap((s, i): Event | Event[] => {
       if (s.step === 'file' || (s.step === 'split' && !i)) return { at: s.at, words: sayFiling(c, s.step === 'split') }
       if (s.step === 'message' && s.by === 'resident') return { at: s.at, words: '您补充了情况', by: '您', said: s.text || '（照片）' }
+      if (s.step === 'assign' && isUndone(c, i)) return []
+      if (isOwnVerdict(s)) {
+        const verdict = s === findVerdict(c) ? '' : [s.step === 'rate' && s.detail, s.text].filter(Boolean).join('。')
+        return { at: s.at, words: steps[s.step]('', '您'), verdict }
+      }
       if (s.step === 'reopen' && c.progress) return { at: s.at, words: '有人说没办好，重新办' }
       if (s.step === 'lift-danger' && s.by === 'resident') return { at: s.at, words: '已经没事了，改成按平常的事办' }
       const words = steps[s.step]?.(s.assigned_to || s.department || progressOf(c).department.name, c.joined ? '邻居' : '您')
@@ -87,9 +110,11 @@ export function picturesOf(c: Case): { path: string; caption: string }[] {
     .map(([id, caption]) => ({ path: `/api/v1/complaints/${c.id}/files/${id}`, caption }))
 }
 
-/** ownRatingOf is what somebody said of the answer to a neighbour's case, which stands in no step. */
+/** ownRatingOf is what she said of the latest answer. Her rating of a neighbour's case stands in no step. */
 export function ownRatingOf(c: Case): string {
-  if (!c.joined || c.resolved === undefined) return ''
+  const step = findVerdict(c)
+  if (step?.step === 'reopen') return '您说：没办好' + (step.text === '没办好' ? '' : '。' + step.text)
+  if (!(step || c.joined) || c.resolved === undefined) return ''
   const verdict = !c.resolved ? '没办好' : c.stars && c.stars < 4 ? '办好了，不太满意' : '办好了，满意'
   return `您说：${verdict}` + (c.rating_text ? '。' + c.rating_text : '')
 }
@@ -110,11 +135,12 @@ export const mergedNote = '和邻居说的是一件事，一起办'
 
 /** headOf says in one sentence how a case stands. */
 export function headOf(c: Listed): string {
-  const { status, department } = progressOf(c)
+  const { status, department, held_by } = progressOf(c)
   if (c.practice) return '这是练习，不会派人来办'
   if (c.last_message === 'staff') return '办事的人有话问您'
   if (isLate(c)) return lateHead
-  if (status === 'submitted') return c.estate_id ? '社区很快就看' : '街道很快就看'
+  if (status === 'submitted') return held_by === 'community' ? '社区很快就看' : '街道很快就看'
+  if (status === 'accepted' || status === 'returned') return '街道正在安排人办'
   if (status === 'refused') return '这件事不归这里办'
   if (status === 'merged') return mergedNote
   if (status === 'archived') return '办完了'

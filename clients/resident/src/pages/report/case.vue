@@ -212,7 +212,7 @@ function reportAnew() {
     <view v-if="secrecy" class="lead">{{ secrecy }}</view>
     <view v-if="dueOf(data)" :class="['lead', late ? 'plain' : '']">{{ dueOf(data) }}</view>
     <button v-if="office && !urgesInFoot" class="more" @click="dial(office.number)">{{ urge }} {{ office.number }}</button>
-    <view v-else-if="late && !office" class="lead">可以到社区问一问，报上面的编号。</view>
+    <view v-else-if="late && !office" class="lead">可以到{{ data.secret ? '街道' : '社区或街道' }}问一问，报上面的编号。</view>
     <button v-if="rescue" class="more" @click="dial(rescue)">要是有危险，打 {{ rescue }}</button>
     <view v-if="lacking" class="paper warning">{{ lacking }}</view>
     <button v-if="advice.length && lacksConsent('complaint')" class="more" data-eventsync="true" @click="offerNews">打开微信提醒 ›</button>
@@ -232,6 +232,7 @@ function reportAnew() {
       <view v-for="(e, i) in events" :key="i" class="event">
         <view :class="i ? '' : 'strong'">{{ e.words }}</view>
         <view v-if="e.said && e.said !== said?.said" class="text">{{ e.said }}</view>
+        <view v-if="e.verdict" class="text">{{ e.verdict }}</view>
         <view class="small">{{ moment(e.at) }}</view>
       </view>
     </view>
