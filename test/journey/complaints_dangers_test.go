@@ -146,7 +146,15 @@ func TestDangerAndTheEarlierDeadlineSurviveMerging(t *testing.T) {
 		d.wantTerm(young, "", due)
 		d.wantCount(d.Get(d.clerk, "/api/v1/staff/inbox"), `"case_due_earlier"`, 1)
 		d.steps(d.clerk, young, "assign", "take", "extend", "decide-extension")
-		if got := d.read(young).Text("due_at"); got <= due {
+		d.wantTerm(young, "", due) // The inherited deadline had passed.
+
+		first := d.file()
+		due = d.read(first).Text("due_at")
+		d.pass(48 * time.Hour)
+		second := d.file()
+		d.act(first, "merge", "into", second).Want(200)
+		d.steps(d.clerk, second, "accept", "assign", "take", "extend", "decide-extension")
+		if got := d.read(second).Text("due_at"); got <= due {
 			t.Errorf("an extension after the merging ends at %s", got)
 		}
 	})

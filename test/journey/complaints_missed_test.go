@@ -89,7 +89,7 @@ func TestAnExtensionCountsIfItWasAskedInTime(t *testing.T) {
 		wantCase(d.act(prompt, "decide-extension").Want(200), "overdue", false)
 		d.steps(d.clerk, late, "extend")
 		wantCase(d.act(late, "decide-extension", "working_days", 2).Want(200), "overdue", true)
-		d.wantMessage(d.resident, "complaint", "要晚几天答复", "再办2个工作日", "仍算超期")
+		d.Get(d.resident, "/api/v1/inbox").Has("要晚几天答复", "再办2个工作日", "仍算超期")
 	})
 }
 
