@@ -597,7 +597,8 @@ CREATE TABLE complaints (
   secret BOOLEAN NOT NULL DEFAULT FALSE,
   outward_text TEXT,
   outward_place TEXT,
-  late_department VARCHAR(32) NOT NULL DEFAULT ''
+  late_department VARCHAR(32) NOT NULL DEFAULT '',
+  missed_due_at DATETIME(3) NULL
 );
 CREATE INDEX complaints_listed ON complaints (area_code, filed_at, id, status, due_at, danger, department_code, category_code, kind, estate_id, building, department_name);
 CREATE INDEX complaints_merged ON complaints (merged_into);
