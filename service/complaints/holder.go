@@ -34,8 +34,8 @@ func FindHolder(c *model.Complaint, isFirst bool) Holder {
 	return HeldByDepartment
 }
 
-// isForCommunity reports whether a case is new, and of a kind that its community answers by itself. It ignores the cases
-// merged into c, whose secrecy the reporter of c must not learn.
+// isForCommunity reports whether a case is new, and of a kind that its community answers by itself. It ignores the
+// cases merged into c, whose secrecy the reporter of c must not learn.
 func isForCommunity(c *model.Complaint) bool {
 	isCalm := c.Danger == model.NoDanger && c.SuspectedDanger == model.NoDanger
 	return c.Status == complaint.Submitted && isCalm && !c.Secret && c.Channel != model.ByHotline &&
