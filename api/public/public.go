@@ -162,6 +162,8 @@ type surveyPage struct {
 	Title    string                 `json:"title"`
 	Audience string                 `json:"audience"`
 	Results  surveybody.ResultsBody `json:"results"`
+
+	PerHousehold bool `json:"per_household" doc:"true if each home answers once, false if each person does"`
 }
 
 // showSurvey returns the statistics of a survey whose results the office has made public. It never includes free-text
@@ -172,5 +174,5 @@ func (h *handlers) showSurvey(ctx context.Context, in *api.IDPath) (*api.Body[su
 		return nil, err
 	}
 	return api.Answer(surveyPage{r.Survey.Title, r.Survey.AudienceLabel,
-		surveybody.SurveyResults(r, surveys.Unsliced)}), nil
+		surveybody.SurveyResults(r, surveys.Unsliced), r.Survey.Unit == model.PerHousehold}), nil
 }

@@ -34,6 +34,8 @@ type FigureBody struct {
 
 	WithoutFairly *SatisfiedBody `json:"without_fairly,omitempty" doc:"the count and rate of answers in the two best grades, very_satisfied and satisfied"`
 	WithFairly    *SatisfiedBody `json:"with_fairly,omitempty" doc:"the count and rate of answers in the two best grades and the middle grade, fairly (基本满意)"`
+
+	ConsentRate *opinion.Hundredths `json:"consent_rate,omitempty" doc:"for the consent question (改造意愿): those who agree, as a percentage of valid plus unknown"`
 }
 
 // SatisfiedBody is the number and percentage of satisfied answers to a survey question, counted either with or without
@@ -64,6 +66,9 @@ func Figures(figures []opinion.Figure) []FigureBody {
 		if f.Rate != nil {
 			b.WithoutFairly = newSatisfiedBody(f.Satisfied(false), f.Valid)
 			b.WithFairly = newSatisfiedBody(f.Satisfied(true), f.Valid)
+		}
+		if participating, agree := f.CountConsent(); f.Question.Consent && participating > 0 {
+			b.ConsentRate = new(opinion.Percent(agree, participating))
 		}
 		for _, c := range f.Counts {
 			b.Counts[c.Code], b.Shares[c.Code], b.Labels[c.Code] = c.N, c.Share, c.Label

@@ -177,7 +177,7 @@ test('the console, the report, the export and the phone show the same figures', 
   await p.sees('平均3.4分')
   assert.match(
     squeeze(await p.page.locator('.matrix-row').first().innerText()),
-    /^道路满意：2份非常满意：2份不满意：1份$/,
+    /^道路满意率80%（5份里有4份）非常满意：2份满意：2份基本满意：0份不满意：1份/,
   )
   await picture(p, 'results')
 })
