@@ -131,6 +131,8 @@ type noticeBody struct {
 	BeginsOn  quantity.Date    `json:"begins_on,omitempty" format:"date"`
 	EndsOn    quantity.Date    `json:"ends_on,omitempty" format:"date" doc:"for a publicity period (公示): the last day on which residents may object"`
 	At        registry.Place   `json:"at"`
+
+	Status model.NoticeStatus `json:"status" enum:"published,ended" doc:"ended once the publicity period (公示) is over"`
 }
 
 func (h *handlers) showNotice(ctx context.Context, in *api.IDPath) (*api.Body[noticeBody], error) {
@@ -150,6 +152,6 @@ func (h *handlers) showNotice(ctx context.Context, in *api.IDPath) (*api.Body[no
 		ID: n.ID, Kind: n.Kind, Title: title, HTML: n.HTML,
 		Audience: n.AudienceLabel, Published: n.PublishedAt, Reference: n.Reference,
 		Issuer: n.Issuer, From: n.HappensFrom, Until: n.HappeningEnd(),
-		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at,
+		BeginsOn: n.BeginsOn, EndsOn: n.EndsOn, At: *at, Status: n.StatusAt(h.Notices.Now()),
 	}), nil
 }

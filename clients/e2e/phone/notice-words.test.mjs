@@ -114,6 +114,30 @@ test('an objector sees the correction that came after her objection', async (t) 
   await savePicture(p.page, 'notice-words-corrected')
 })
 
+test('an ended publicity says so, however it is opened', async (t) => {
+  const id = await publicise()
+  const owner = await phone(t, (await residentOf(near.homes[0].id)).openid)
+  const stranger = await phone(t, makePerson())
+  // The journeys share the real clock, so the answers get the status that the server gives after the period.
+  async function endPeriod(route) {
+    const response = await route.fetch()
+    await route.fulfill({ response, body: (await response.text()).replaceAll('"published"', '"ended"') })
+  }
+  for (const p of [owner, stranger]) await p.page.route(/\/api\/v1\/(public\/)?notices/, endPeriod)
+  const ways = [
+    [owner, 'archive/list?section=current'],
+    [owner, 'notice/detail?id=' + id],
+    [stranger, 'text/index?notice=' + id],
+    [stranger, 'door/index?scene=n:' + id],
+  ]
+  for (const [i, [p, way]] of ways.entries()) {
+    await p.go(way)
+    await p.sees('公示已经结束')
+    assert.doesNotMatch(await shownText(p), /有意见|要提意见/)
+    await savePicture(p.page, 'notice-words-ended-' + i)
+  }
+})
+
 test('a withdrawn water cut says so first, however it is opened', async (t) => {
   const { id } = await announceOutage(near.unit)
   const owner = await phone(t, (await residentOf(near.homes[0].id)).openid)

@@ -23,6 +23,10 @@ export function listCorrections(versions: Schema['VersionBody'][]): string[] {
   return lines.reverse()
 }
 
+/** sayEnded says that a publicity is over; it is empty for any other notice. */
+export const sayEnded = ({ status, ends_on }: { status: string; ends_on?: string }): string =>
+  status === 'ended' && ends_on ? `公示已经结束（到${dated(ends_on)}为止）` : ''
+
 export const withdrawnHead = '这份通知已经撤回'
 
 /** sayWhyWithdrawn is empty for a notice that is not withdrawn. */

@@ -8,7 +8,7 @@ import { loadPostedVotes, type PostedVote } from '../../use/posted'
 import type { Binding } from '../../use/request'
 import { dated, day, endDay, until } from '../../words/dates'
 import { sayDoubt } from '../../words/motion'
-import { sayHappening } from '../../words/notice'
+import { sayEnded, sayHappening } from '../../words/notice'
 import { shortTitle } from '../../words/plain'
 import { caveatWords } from '../../words/result'
 
@@ -47,7 +47,10 @@ function noticeRow(n: Schema['NoticeBody']): PastRow {
   const when = takesObjections && n.ends_on ? `公示到${day(n.ends_on)}` : n.published_at && dated(n.published_at)
   return {
     head: n.title,
-    line: inEstate(n.audience.id, (isAhead && sayHappening(n)) || [n.issuer, when].filter(Boolean).join('，')),
+    line: inEstate(
+      n.audience.id,
+      sayEnded(n) || (isAhead && sayHappening(n)) || [n.issuer, when].filter(Boolean).join('，'),
+    ),
     page: 'notice/detail',
     params: { id: n.id },
   }

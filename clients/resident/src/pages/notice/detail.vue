@@ -24,7 +24,7 @@ import { useWrite } from '../../use/write'
 import { sayUrge } from '../../words/complaint'
 import { day, left, near, sayCorrected } from '../../words/dates'
 import { sayText } from '../../words/markdown'
-import { latestReply, listCorrections, newestFirst, objectionWord, sayHappening, sayObjectionDue, sayWhyWithdrawn, suggestionWord, withdrawnHead } from '../../words/notice'
+import { latestReply, listCorrections, newestFirst, objectionWord, sayEnded, sayHappening, sayObjectionDue, sayWhyWithdrawn, suggestionWord, withdrawnHead } from '../../words/notice'
 import ObjectionCard from './ObjectionCard.vue'
 
 const id = ref('')
@@ -42,6 +42,7 @@ const happening = computed(() => (notice.value && notice.value.kind !== 'meeting
 const corrections = computed(() => listCorrections(notice.value?.versions ?? []))
 const isMoved = computed(() => !!notice.value?.versions.some((v) => v.from && sayHappening(v) !== happening.value))
 const publicity = computed(() => notice.value?.kind === 'publicity' && notice.value.status === 'published')
+const ended = computed(() => (notice.value ? sayEnded(notice.value) : ''))
 const head = computed(() => notice.value!.title + (publicity.value && notice.value!.subject !== 'result' ? '，您有意见吗？' : ''))
 const whyWithdrawn = computed(() => (notice.value ? sayWhyWithdrawn(notice.value) : ''))
 const withdrawnAloud = computed(() => (whyWithdrawn.value ? [withdrawnHead, notice.value!.title, whyWithdrawn.value] : []))
@@ -86,7 +87,7 @@ async function know() {
 }
 </script>
 <template>
-  <Screen v-if="notice && mine.length" title="公示" :who="who" :step="mine.length" :strip="strip" :aloud="[...withdrawnAloud, ownHead, ...ownAloud.filter(Boolean)]">
+  <Screen v-if="notice && mine.length" title="公示" :who="who" :step="mine.length" :strip="strip" :aloud="[...withdrawnAloud, ended, ownHead, ...ownAloud.filter(Boolean)]">
     <view v-if="whyWithdrawn" class="above-own"><WithdrawnNote :title="notice.title" :why="whyWithdrawn" /></view>
     <view v-if="isCorrectedSince" class="above-own">
       <view class="ask">您提意见以后，公示改过了</view>
@@ -94,6 +95,7 @@ async function know() {
       <MarkdownText :text="notice.body" />
     </view>
     <view class="ask">{{ ownHead }}</view>
+    <view v-if="ended" class="lead plain">{{ ended }}。</view>
     <ObjectionCard v-for="o in mine" :key="o.id" :objection="o" :with-status="mine.length > 1" :form-name="formName" />
     <button v-if="office" class="more" @click="dial(office.number)">{{ sayUrge(office.office) }} {{ office.number }}</button>
     <view v-else-if="mine.some((o) => o.overdue)" class="lead">可以到社区问一问。</view>
@@ -108,9 +110,10 @@ async function know() {
     <ForwardButton v-if="isPublic" :link="link" />
     <template #foot><NextButton :after="id" /></template>
   </Screen>
-  <Screen v-else-if="notice" :title="publicity ? '公示' : '公告'" :who="who" :strip="strip" :step="notice.version + notice.status" :aloud="whyWithdrawn ? withdrawnAloud : [head, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sayText(notice.body), ...corrections]">
+  <Screen v-else-if="notice" :title="notice.kind === 'publicity' ? '公示' : '公告'" :who="who" :strip="strip" :step="notice.version + notice.status" :aloud="whyWithdrawn ? withdrawnAloud : [head, ended, notice.issuer ?? '', happening, reminder, ...advised.flatMap((s) => ['您的建议，' + suggestionWord(s.status), s.text, s.answer ?? '']), ...sayText(notice.body), ...corrections]">
     <WithdrawnNote v-if="whyWithdrawn" :title="notice.title" :why="whyWithdrawn" />
     <view v-else class="ask">{{ head }}</view>
+    <view v-if="ended" class="paper strong text">{{ ended }}。</view>
     <view v-if="hasTakenBack" class="paper strong text">您的意见已经收回了。</view>
     <view v-if="notice.issuer" class="lead small"><LineIcon name="landmark" />{{ notice.issuer }}</view>
     <view v-if="notice.reference" class="small">{{ notice.reference }}</view>
