@@ -220,14 +220,18 @@ type Objection struct {
 	ResidentID string // empty for an objection on paper
 	PropertyID string
 	Name       string // author of an objection on paper; encrypted
+	Phone      string // that author's telephone number; encrypted
 	Words      string // stored encrypted
 	Status     ObjectionStatus
-	At         time.Time     // when the objection was received
+	At         time.Time     // when the objection was received; for one on paper, only the day is reliable
 	DueOn      quantity.Date // the last working day for answering the objection
 
 	DueDays        int  // time limit in working days from receipt
 	DueProvisional bool // DueOn is in a year whose holiday schedule is not known yet
 }
+
+// IsOnPaper reports whether staff entered the objection from paper.
+func (o *Objection) IsOnPaper() bool { return o.ResidentID == "" }
 
 // ObjectionStatus is the status of an objection to a publicity notice.
 type ObjectionStatus string

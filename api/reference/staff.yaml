@@ -328,6 +328,7 @@ staff_tasks:
       - {id: get-staff-notices-id-objections, summary: 列出一项公示的异议及处理经过}
       - {id: post-staff-notices-id-objections, summary: 录入书面异议}
       - {id: post-staff-notices-id-objections-objection_id-steps, summary: 处理异议：受理、协商、调解或办结}
+      - {id: post-staff-notices-id-objections-objection_id-reveal, summary: 查看书面异议人的电话（留记录）}
       - {id: get-staff-notices-id-suggestions, summary: 列出对公告的意见建议}
       - {id: post-staff-notices-id-suggestions-suggestion_id-answer, summary: 答复意见建议：采纳或不采纳}
       - {id: get-staff-notices-id-statement-pdf, summary: 打印公示情况}

@@ -308,6 +308,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/notices/{id}/statement.pdf":                                    "street community",
 	"GET /api/v1/staff/notices/{id}/objections":                                       "street community",
 	"POST /api/v1/staff/notices/{id}/objections":                                      "street community",
+	"POST /api/v1/staff/notices/{id}/objections/{objection_id}/reveal":                "street community",
 	"POST /api/v1/staff/notices/{id}/objections/{objection_id}/steps":                 "street community",
 	"GET /api/v1/meetings":                                                            "resident",
 	"GET /api/v1/meetings/{id}":                                                       "resident",

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -45,6 +46,8 @@ type PublicPosting struct {
 type PublicObjection struct {
 	At                    time.Time
 	Text, Status, Outcome string
+	IsOnPaper             bool // only the day of At is known
+	LacksHome             bool // its author's home is not recorded, and so is not counted among the readers
 }
 
 // ConcernCount counts, by status, owners' objections to a lift (有意见) that were handled as complaints (诉求件), not as
@@ -110,9 +113,16 @@ func (s *sheet) drawObjections(standing []PublicObjection, withdrawn int) {
 	t := table{columns: []column{{"序号", 1, centred}, {"提出时间", 3, centred}, {"异议内容", 6, flushLeft}, {"结果", 2, centred},
 		{"处理说明", 5, flushLeft}}}
 	for i, o := range standing {
-		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), instantText(o.At), o.Text, o.Status, o.Outcome})
+		received := instantText(o.At)
+		if o.IsOnPaper {
+			received = dayText(quantity.DateOf(o.At))
+		}
+		t.rows = append(t.rows, []string{fmt.Sprint(i + 1), received, o.Text, o.Status, o.Outcome})
 	}
 	s.drawTable(t)
+	if doorless := slicex.Count(standing, func(o PublicObjection) bool { return o.LacksHome }); doorless > 0 {
+		s.drawNote(fmt.Sprintf("其中 %d 件未登记门牌，无法据以计入已读户数。", doorless))
+	}
 	if withdrawn > 0 {
 		s.drawNote(fmt.Sprintf("另有 %d 件已撤回或撤销，不再列出。", withdrawn))
 	}

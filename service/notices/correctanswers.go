@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/registry"
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/messages"
@@ -36,13 +37,15 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 	if err != nil {
 		return nil, err
 	}
-	if o.ResidentID != "" {
+	if !o.IsOnPaper() {
 		return &corrections.Record{Final: "居民用手机提出的异议不能更正"}, nil
 	}
-	r := &corrections.Record{Row: o, Audited: n, Note: "答复期限按收到时间计算。" + reprintNote,
+	r := &corrections.Record{Row: o, Audited: n, Note: "答复期限按收到日期计算。" + reprintNote,
 		Fields: []corrections.Field{
 			corrections.Text("name", "异议人", &o.Name, 50).Encrypted(objectionName),
-			corrections.Instant("received_at", "收到时间", &o.At),
+			corrections.Text("phone", "电话", &o.Phone, 40).Optional().Encrypted(objectionPhone).
+				Masked(roster.MaskPhone).Checked("号码不正确", roster.CleanPhone),
+			corrections.DayOfInstant("received_at", "收到日期", &o.At),
 			corrections.Text("text", "异议内容", &o.Words, 2000).Encrypted(objectionWords),
 			corrections.Files("files", "书面材料", ObjectionPapers(id)).Optional(),
 		},
@@ -58,6 +61,14 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 			return s.recheckObjection(db, caller, n, o)
 		},
 	}
+	homes, err := listObjectorHomes(db, n, o)
+	if err != nil {
+		return nil, err
+	}
+	if len(homes) > 0 {
+		homes = slices.Insert(homes, 0, corrections.Choice{Label: "未登记"})
+		r.Fields = slices.Insert(r.Fields, 1, corrections.OneOf("property_id", "门牌", &o.PropertyID, homes...).Optional())
+	}
 	if slices.Contains(model.ObjectionSteps[o.Status], model.ObjectionWithdrawn) {
 		r.Withdrawal = &corrections.Withdrawal{Name: "书面异议",
 			Note: "只用于重复登记或登错了公示。异议标为已撤回，不再阻止后续步骤；公示情况说明中只计件数，不再列出。",
@@ -69,11 +80,25 @@ func (s *Service) ObjectionRecord(db *gorm.DB, caller model.Caller, id string) (
 	return r, nil
 }
 
-func (s *Service) redateObjection(tx *gorm.DB, n *model.Notice, o *model.Objection) (err error) {
-	if o.At.After(s.Now()) || o.At.Before(*n.PublishedAt) || quantity.DateOf(o.At) > n.EndsOn {
-		return corrections.Invalid("received_at", "收到时间应在公示期内，且不能在将来")
+const objectorHomes = `SELECT p.id AS value, p.label FROM properties p WHERE p.id = ?
+OR p.estate_id = (SELECT MIN(p.estate_id) FROM properties p WHERE ?) AND ` + registry.NotRetired +
+	" ORDER BY p.sort_key, p.id"
+
+// listObjectorHomes returns the homes that a correction may give to an objection on paper: its present one, and those
+// of the notice's estate. It returns none for a notice to a street or community, whose homes are too many to offer.
+func listObjectorHomes(db *gorm.DB, n *model.Notice, o *model.Objection) ([]corrections.Choice, error) {
+	if n.AudienceType == model.ToStreet || n.AudienceType == model.ToCommunity {
+		return nil, nil
 	}
-	if o.Version, err = versionAt(tx, n, o.At); err != nil {
+	return store.All[corrections.Choice](db, "the homes around notice "+n.ID, objectorHomes, o.PropertyID, homesOf(n))
+}
+
+func (s *Service) redateObjection(tx *gorm.DB, n *model.Notice, o *model.Objection) (err error) {
+	day := quantity.DateOf(o.At)
+	if o.At.After(s.Now()) || day < quantity.DateOf(*n.PublishedAt) || day > n.EndsOn {
+		return corrections.Invalid("received_at", "收到日期应在公示期内，且不能在将来")
+	}
+	if o.Version, err = versionAt(tx, n, s.findLatestInstant(day)); err != nil {
 		return err
 	}
 	return setAnswerDeadline(tx, o)

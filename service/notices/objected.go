@@ -2,7 +2,6 @@ package notices
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -14,6 +13,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/roster"
 	"gongdi/service/support/access"
 )
 
@@ -25,6 +25,8 @@ type ObjectionView struct {
 	Papers     []string            `gorm:"-"`
 	Steps      []ObjectionStepView `gorm:"-"`
 	Overdue    bool                `gorm:"-"` // past its deadline and unanswered; see isUnansweredLate
+
+	PhoneMasked string `gorm:"-"`
 }
 
 // ObjectionStepView is one step in the handling of an objection, with its text decrypted.
@@ -45,12 +47,15 @@ WHERE o.notice_id = ? AND (? = '' OR o.resident_id = ?) ORDER BY o.at, o.id`
 	}
 	for i := range all {
 		o := &all[i]
-		var errWords, errName error
-		o.Said, errWords = s.Vault.Decrypt(objectionWords, o.Words)
-		o.From, errName = s.Vault.Decrypt(objectionName, o.Name)
-		if err := errors.Join(errWords, errName); err != nil {
+		if o.Said, err = s.Vault.Decrypt(objectionWords, o.Words); err != nil {
 			return nil, fmt.Errorf("read objection %s: %w", o.ID, err)
 		}
+		objector, err := s.decryptObjector(&o.Objection)
+		if err != nil {
+			return nil, err
+		}
+		o.From = objector.Name
+		o.PhoneMasked = roster.MaskPhone(objector.Phone)
 		o.Overdue = s.isUnansweredLate(o.Status, o.DueOn)
 	}
 	return all, s.withSteps(db, all)

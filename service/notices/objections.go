@@ -20,6 +20,7 @@ var ErrObjectionStep = fault.New(fault.Conflict, "objection_step", "异议目前
 const (
 	objectionWords vault.Field = "objection.words"
 	objectionName  vault.Field = "objection.name"
+	objectionPhone vault.Field = "objection.phone"
 	stepWords      vault.Field = "objection_step.words"
 )
 

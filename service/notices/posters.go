@@ -94,16 +94,22 @@ func formatHappening(n *model.Notice) string {
 	return "时间：" + quantity.InstantWords(*n.HappensFrom) + "起"
 }
 
-// ToRemind lists the households that the caller looks after and that have neither read the latest version of a running
-// notice nor been told of it in person, in door-to-door order.
+// ToRemind lists the households that the caller looks after and that have neither read the latest version of a notice
+// nor been told of it in person, in door-to-door order. It lists none unless residents can read the notice.
 func (s *Service) ToRemind(ctx context.Context, caller model.Caller, n *model.Notice,
 	q registry.DoorFilter) ([]document.Reminder, int64, error) {
-	if n.StatusAt(s.Now()) != model.NoticeIsPublished {
+	if status := n.StatusAt(s.Now()); status != model.NoticeIsPublished && status != model.NoticeHasEnded {
 		return nil, 0, nil
 	}
 	q.Pending = true
 	homes, total, err := s.ReadersOf(ctx, caller, n, q)
+	if err != nil {
+		return nil, 0, err
+	}
+	owners, err := registry.ReadMaskedOwners(s.DB.Read(ctx),
+		slicex.Map(homes, func(h Reader) string { return h.PropertyID }))
 	return slicex.Map(homes, func(h Reader) document.Reminder {
-		return document.Reminder{Estate: h.Estate, Building: h.Building, Unit: h.Unit, Homes: h.Label}
+		return document.Reminder{Estate: h.Estate, Building: h.Building, Unit: h.Unit, Homes: h.Label,
+			Who: owners[h.PropertyID]}
 	}), total, err
 }

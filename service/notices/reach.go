@@ -39,25 +39,31 @@ func (s *Service) RecordToldInPerson(ctx context.Context, caller model.Caller, n
 }
 
 // Reach counts the homes in a notice's audience, and those that have read, confirmed or been told in person of its
-// latest version.
+// latest version. A home that has objected to that version has read it.
 type Reach struct{ Homes, Read, Confirmed, Told int64 }
 
 const (
-	readJoined = "LEFT JOIN notice_reads r ON r.notice_id = ? AND r.property_id = p.id AND r.version = ?"
-	notTold    = "r.read_at IS NULL AND r.told_at IS NULL"
-	reachOf    = `SELECT COUNT(*) AS homes, COUNT(r.read_at) AS read_homes, COUNT(r.confirmed_at) AS confirmed_homes,
-COUNT(r.told_at) AS told_homes FROM estates e CROSS JOIN `
-	readerColumns = `p.id AS property_id, p.label, e.name AS estate, b.label AS building, u.label AS unit,
-r.read_at, r.confirmed_at, r.told_at`
+	// objectors selects the homes that objected to one version of a notice. An objection on paper that staff have
+	// withdrawn may have been entered by mistake, so it does not count.
+	objectors = `SELECT DISTINCT property_id FROM objections WHERE notice_id = ? AND version = ?
+AND (resident_id <> '' OR status <> 'withdrawn')`
+	recordJoined = "LEFT JOIN notice_reads r ON r.notice_id = ? AND r.property_id = p.id AND r.version = ?"
+	readJoined   = recordJoined + " LEFT JOIN (" + objectors + ") o ON o.property_id = p.id"
+	hasRead      = "(r.read_at IS NOT NULL OR o.property_id IS NOT NULL)"
+	notTold      = "NOT " + hasRead + " AND r.told_at IS NULL"
+	reachOf      = "SELECT COUNT(*) AS homes, COALESCE(SUM(" + hasRead + `), 0) AS read_homes,
+COUNT(r.confirmed_at) AS confirmed_homes, COUNT(r.told_at) AS told_homes FROM estates e CROSS JOIN `
+	readerColumns = `p.id AS property_id, p.label, p.room, e.name AS estate, b.label AS building, u.label AS unit,
+p.unit_id, r.read_at, r.confirmed_at, r.told_at, ` + hasRead + " AS has_read"
 )
 
 // audienceOf returns the query for the homes (alias p) in a notice's audience. With withReads, it also joins their read
-// records (alias r).
+// records (alias r) and the objectors among them (alias o).
 func audienceOf(caller model.Caller, n *model.Notice, withReads bool) registry.DoorList {
 	l := registry.DoorList{
 		Of: "the readers of notice " + n.ID, Caller: caller, AreaCode: n.AreaCode, Tables: "properties p", Alias: "p",
 		Where:   "? AND " + registry.NotAccessory,
-		Columns: readerColumns, Joins: readJoined, JoinArgs: []any{n.ID, n.Version},
+		Columns: readerColumns, Joins: readJoined, JoinArgs: []any{n.ID, n.Version, n.ID, n.Version},
 	}
 	if withReads {
 		l.Tables, l.Args = l.Tables+" "+readJoined, slices.Clone(l.JoinArgs)
@@ -84,8 +90,11 @@ func (s *Service) ReachOf(ctx context.Context, caller model.Caller, n *model.Not
 // ReadersCount returns the number of properties, parking spaces and storage rooms included, whose residents have read a
 // notice's latest version. Other residents may see only this number.
 func (s *Service) ReadersCount(ctx context.Context, n *model.Notice) (count int64, err error) {
-	const query = "SELECT COUNT(read_at) FROM notice_reads WHERE notice_id = ? AND version = ?"
-	return store.Value[int64](s.DB.Read(ctx), "the count of the readers of notice "+n.ID, query, n.ID, n.Version)
+	const recorded = "SELECT COUNT(read_at) FROM notice_reads WHERE notice_id = ? AND version = ?"
+	const unrecorded = "SELECT COUNT(*) FROM (" + objectors + `) o CROSS JOIN properties p ON p.id = o.property_id
+CROSS JOIN estates e ON e.id = p.estate_id ` + recordJoined + " WHERE r.read_at IS NULL AND ?"
+	return store.Value[int64](s.DB.Read(ctx), "the count of the readers of notice "+n.ID,
+		"SELECT ("+recorded+") + ("+unrecorded+")", n.ID, n.Version, n.ID, n.Version, n.ID, n.Version, homesOf(n))
 }
 
 // UnitReach counts the households of one stairwell (单元), and those that do not yet know of a notice.
@@ -133,6 +142,9 @@ type Reader struct {
 	Estate      string     `json:"estate"`
 	Building    string     `json:"building"`
 	Unit        string     `json:"unit"`
+	UnitID      string     `json:"unit_id"`
+	Room        string     `json:"room"`
+	HasRead     bool       `json:"read" doc:"true if the household has read the current version, or objected to it; read_at may then be omitted"`
 	ReadAt      *time.Time `json:"read_at,omitempty"`
 	ConfirmedAt *time.Time `json:"confirmed_at,omitempty"`
 	ToldAt      *time.Time `json:"told_in_person_at,omitempty"`

@@ -115,17 +115,26 @@ func (s *Service) MarkRead(ctx context.Context, caller model.Caller, id string, 
 		if version != 0 && version < n.Version {
 			return nil
 		}
-		var properties []string
-		for _, h := range homes {
-			if isReached(h, n) {
-				properties = append(properties, h.PropertyID)
-			}
-		}
 		if confirmed {
-			return s.markHomes(tx, n, properties, confirmedToo, s.Now(), s.Now())
+			return s.markHomes(tx, n, listReached(homes, n), confirmedToo, s.Now(), s.Now())
 		}
-		return s.markHomes(tx, n, properties, readFirst, s.Now())
+		return s.recordRead(tx, n, homes)
 	})
+}
+
+// recordRead records that those of a resident's homes that are in a notice's audience have read its current version.
+func (s *Service) recordRead(tx *gorm.DB, n *model.Notice, homes []registry.BoundHome) error {
+	return s.markHomes(tx, n, listReached(homes, n), readFirst, s.Now())
+}
+
+// listReached returns the IDs of the homes that are in a notice's audience.
+func listReached(homes []registry.BoundHome, n *model.Notice) (propertyIDs []string) {
+	for _, h := range homes {
+		if isReached(h, n) {
+			propertyIDs = append(propertyIDs, h.PropertyID)
+		}
+	}
+	return propertyIDs
 }
 
 const (

@@ -118,7 +118,7 @@ func (s *Service) addObjections(ctx context.Context, noticeID string, p *documen
 		}
 		hide := s.NewAuthorFilter(o.From, slices.Concat(bound[o.ResidentID], listed[o.PropertyID]), o.Said)
 		line := document.PublicObjection{Text: moderatedText(standings[o.ID], hide(o.Said)),
-			Status: ObjectionWords[o.Status], At: o.At}
+			Status: ObjectionWords[o.Status], At: o.At, IsOnPaper: o.IsOnPaper(), LacksHome: o.PropertyID == ""}
 		if len(o.Steps) > 0 {
 			line.Outcome = hide(o.Steps[len(o.Steps)-1].Said)
 		}

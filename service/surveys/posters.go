@@ -43,7 +43,13 @@ func (s *Service) ToRemind(ctx context.Context, caller model.Caller, v *model.Su
 	}
 	q.Pending = true
 	doors, total, err := s.Doors(ctx, caller, v, q)
+	if err != nil {
+		return nil, 0, err
+	}
+	owners, err := registry.ReadMaskedOwners(s.DB.Read(ctx),
+		slicex.Map(doors, func(d Door) string { return d.PropertyID }))
 	return slicex.Map(doors, func(d Door) document.Reminder {
-		return document.Reminder{Estate: d.Estate, Building: d.Building, Unit: d.Unit, Homes: d.Label}
+		return document.Reminder{Estate: d.Estate, Building: d.Building, Unit: d.Unit, Homes: d.Label,
+			Who: owners[d.PropertyID]}
 	}), total, err
 }

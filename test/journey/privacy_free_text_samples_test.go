@@ -46,6 +46,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	TestASettledOverrunIsOwedOnlyOnceAccepted,
 	TestASurveyFromItsDraftToItsFigures,
 	TestATieIsEndedByALotOrAnotherVote,
+	TestAWrittenObjectionHasADoorAMaskedNumberAndOnlyADay,
 	TestAnAssemblysPaperIsJudgedByQuestionAndAsAWhole,
 	TestAnEndingIsPreviewedConfirmedAndTakenBackByTwoPeople,
 	TestAnOfferIsATaskUntilAClerkAnswersIt,

@@ -129,8 +129,8 @@ func TestListsOfDoorsAreCountedOnceForAFile(t *testing.T) {
 		slices.Sort(labels)
 
 		for path, perChunk := range map[string]int64{
-			"notices/" + notice + "/reminders.xlsx?":              1,
-			"surveys/" + s.survey("梅园", nil) + "/reminders.xlsx?": 1,
+			"notices/" + notice + "/reminders.xlsx?":              2,
+			"surveys/" + s.survey("梅园", nil) + "/reminders.xlsx?": 2,
 			"motions/" + s.put("梅园", nil) + "/reminders.xlsx?":    2,
 			"todo.pdf?estate_id=" + s.estates["梅园"] + "&":         4,
 		} {

@@ -148,7 +148,10 @@ type ObjectionBody struct {
 	Version int                   `json:"version" doc:"the version of the notice against which the objection was filed"`
 	Files   []string              `json:"file_ids"`
 	Steps   []StepBody            `json:"steps"`
-	At      time.Time             `json:"at"`
+	At      time.Time             `json:"at" doc:"when the objection was received; for one on paper, use received_on"`
+
+	ReceivedOn  quantity.Date `json:"received_on,omitempty" format:"date" doc:"the day of receipt, for an objection handed in on paper"`
+	PhoneMasked string        `json:"phone_masked,omitempty" doc:"the objector's masked telephone number, for an objection handed in on paper"`
 }
 
 // StepBody is one entry in the handling history of an objection.
@@ -180,7 +183,10 @@ func Objection(o notices.ObjectionView) ObjectionBody {
 	body := ObjectionBody{
 		ID: o.ID, Label: o.Label, From: o.From, Text: o.Said, Status: o.Status, DueOn: o.DueOn,
 		Guess: o.DueProvisional, Version: o.Version, Files: o.Papers,
-		At: o.At, Overdue: o.Overdue,
+		At: o.At, Overdue: o.Overdue, PhoneMasked: o.PhoneMasked,
+	}
+	if o.IsOnPaper() {
+		body.ReceivedOn = quantity.DateOf(o.At)
 	}
 	for _, s := range o.Steps {
 		body.Steps = append(body.Steps, StepBody{ID: s.ID, Status: s.Status, Words: s.Said, At: s.At,

@@ -17,12 +17,19 @@ func (h *handlers) registerObjections(a *api.API) {
 		model.WriteNotices)), h.listObjections)
 	api.Handle(a, h.onNotice(staff.CreateRoute("/notices/{id}/objections", staff.NoticesTag, "enter an objection on paper",
 		model.WriteNotices)), h.enterObjection)
-	step := h.onNotice(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
-		"record the next step in handling an objection", model.WriteNotices))
-	step.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
+	api.HandleOn(a, h.onObjection(staff.PostRoute("/notices/{id}/objections/{objection_id}/steps", staff.NoticesTag,
+		"record the next step in handling an objection", model.WriteNotices)), h.moveObjection)
+	api.HandleOn(a, h.onObjection(staff.PostRoute("/notices/{id}/objections/{objection_id}/reveal", staff.NoticesTag,
+		"reveal the number on an objection on paper; logged with the purpose", model.RevealPerson)), h.revealObjector)
+}
+
+// onObjection is onNotice for a route whose path also names one of the notice's objections.
+func (h *handlers) onObjection(r api.Route) api.RouteOn[*model.Notice] {
+	route := h.onNotice(r)
+	route.Check = func(ctx context.Context, _ model.Caller, param api.Params) error {
 		return h.Notices.CheckObjectionExists(ctx, param("id"), "", param("objection_id"))
 	}
-	api.HandleOn(a, step, h.moveObjection)
+	return route
 }
 
 func (h *handlers) openObjections(ctx context.Context,
@@ -40,13 +47,19 @@ func (h *handlers) enterObjection(ctx context.Context, in *struct {
 	api.IDPath
 	Body notices.PaperObjection
 }) (*api.Body[noticebody.ObjectionBody], error) {
-	b := in.Body
-	o, err := h.Notices.EnterObjection(ctx, api.Caller(ctx), in.ID, b)
-	if err != nil {
-		return nil, err
+	o, err := h.Notices.EnterObjection(ctx, api.Caller(ctx), in.ID, in.Body)
+	return api.Convert(o, err, noticebody.Objection)
+}
+
+func (h *handlers) revealObjector(ctx context.Context, notice *model.Notice, in *struct {
+	api.IDPath
+	ObjectionID string `path:"objection_id"`
+	Body        struct {
+		Reason string `json:"reason" minLength:"1" maxLength:"500"`
 	}
-	return api.Answer(noticebody.Objection(notices.ObjectionView{Objection: *o, From: b.Name, Said: b.Words,
-		Papers: b.Papers})), nil
+}) (*api.Body[notices.RevealedObjector], error) {
+	objector, err := h.Notices.RevealObjector(ctx, api.Caller(ctx), notice, in.ObjectionID, in.Body.Reason)
+	return api.Answer(objector), err
 }
 
 func (h *handlers) moveObjection(ctx context.Context, notice *model.Notice, in *struct {

@@ -14,13 +14,12 @@ import (
 	"gongdi/service/document"
 	"gongdi/service/doorcode"
 	"gongdi/service/registry"
-	"gongdi/service/support/identity"
 	"gongdi/service/voting/doors"
 )
 
 // spread configures the routes for posters, chat texts and reminder lists for one kind of object (vote, notice or
 // survey). It holds their URL path, the permission that staff need, and the functions that supply their content.
-type spread[T any] struct {
+type spread[T model.Audited] struct {
 	path, tag string
 	right     model.Right
 	load      api.Loader[T]
@@ -80,7 +79,7 @@ func Register(a *api.API, s app.Services) {
 
 // registerSpread declares the chat text, poster, reminder and message routes below the path of a vote, notice or
 // survey.
-func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
+func registerSpread[T model.Audited](h *handlers, a *api.API, s spread[T]) {
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/kit", s.tag,
 		"a ready-made text with its link, for the stairwell's chat group", s.right)), s.makeKit(h.Codes))
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/poster.pdf", s.tag, "a poster with the code, A4", s.right)),
@@ -88,7 +87,7 @@ func registerSpread[T any](h *handlers, a *api.API, s spread[T]) {
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders", s.tag,
 		"the homes still to be reminded, in walking order; grid workers get their own", s.right)), s.listReminders)
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/reminders.xlsx", s.tag,
-		"the homes still to be reminded, as a workbook for a grid worker", s.right)), s.reminderBook(h.Identity))
+		"the homes still to be reminded, as a workbook for a grid worker; logged", s.right)), s.reminderBook(h))
 	api.HandleOn(a, s.under(staff.GetRoute(s.path+"/messages", s.tag,
 		"count households by how the messages about it reached them", s.right)), s.messages)
 }
@@ -150,14 +149,17 @@ type reminderBookIn struct {
 	staff.BuildingUnitQuery
 }
 
-func (s spread[T]) reminderBook(makers *identity.Service) func(context.Context, T, *reminderBookIn) (*api.File, error) {
+func (s spread[T]) reminderBook(h *handlers) func(context.Context, T, *reminderBookIn) (*api.File, error) {
 	return func(ctx context.Context, thing T, in *reminderBookIn) (*api.File, error) {
 		all, _, err := s.toRemind(ctx, thing, filterPage(in.BuildingUnitQuery, 0, store.AllRows))
 		if err != nil {
 			return nil, err
 		}
-		from, err := makers.Maker(ctx, api.Caller(ctx))
+		from, err := h.Identity.Maker(ctx, api.Caller(ctx))
 		if err != nil {
+			return nil, err
+		}
+		if err := h.Audit.CommitOn(ctx, api.Caller(ctx), s.right, thing, "export", "待提醒名单"); err != nil {
 			return nil, err
 		}
 		return api.NewDownload(staff.WorkbookType, "reminders-"+in.ID+".xlsx",

@@ -72,6 +72,7 @@ var Columns = append([]Column{
 	{"roll_reports", []string{"id"}, "words", "roll_report.words"},
 	{"objections", []string{"id"}, "words", "objection.words"},
 	{"objections", []string{"id"}, "name", "objection.name"},
+	{"objections", []string{"id"}, "phone", "objection.phone"},
 	{"objection_steps", []string{"id"}, "words", "objection_step.words"},
 	{"suggestions", []string{"id"}, "words", "suggestion.words"},
 	{"safety_checks", []string{"id"}, "words", "safety_check.words"},

@@ -97,6 +97,22 @@ func Instant(name, label string, to *time.Time) Field {
 		}}
 }
 
+// DayOfInstant returns a date field bound to *to, of which only the day matters. It accepts a date or an instant, and
+// stores the start of that day.
+func DayOfInstant(name, label string, to *time.Time) Field {
+	day := quantity.DateOf(*to)
+	f := Day(name, label, &day)
+	f.set = func(value string) { *to = quantity.Date(value).Start().UTC() }
+	normalizeDay := f.normalize
+	f.normalize = func(value string) (string, string) {
+		if at, err := time.Parse(time.RFC3339, value); err == nil {
+			value = string(quantity.DateOf(at))
+		}
+		return normalizeDay(value)
+	}
+	return f
+}
+
 // OneOf returns a field whose value must be one of the given choices.
 func OneOf[T ~string](name, label string, to *T, choices ...Choice) Field {
 	f := newField(name, label, "choice", to)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { api, want } from '../api/client'
+import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
@@ -27,6 +27,10 @@ const objections = useQuery(() => want(api.GET('/api/v1/staff/notices/{id}/objec
 const n = computed(() => notice.data.value)
 const awaitsReview = computed(() => n.value?.allowed.includes('edit') && !n.value.allowed.some((deed) => deed === 'publish' || deed === 'review'))
 const estateId = useEstateOf(() => n.value?.audience)
+const isOver = (o: Schema['ObjectionBody']) => ['settled', 'withdrawn', 'unsettled'].includes(o.status)
+const openFirst = computed(() => [...(objections.data.value?.items ?? [])].sort((a, b) => Number(isOver(a)) - Number(isOver(b))))
+// An objector counts as a reader.
+const refresh = () => Promise.all([objections.refresh(), notice.refresh()])
 </script>
 
 <template>
@@ -34,7 +38,7 @@ const estateId = useEstateOf(() => n.value?.audience)
     <template v-if="n">
       <PageHead :title="n.marked_title" :estate-id="estateId">
         <template #crumb><RouterLink to="/notices">公告公示</RouterLink> / {{ KINDS[n.kind] }} · {{ n.audience.label }}</template>
-        <ObjectionEntry v-if="n.kind === 'publicity' && ['published', 'ended'].includes(n.status)" :id="id" @stored="objections.refresh" />
+        <ObjectionEntry v-if="n.kind === 'publicity' && ['published', 'ended'].includes(n.status)" :id="id" :estate-id="estateId" @stored="refresh" />
         <NoticeActions :notice="n" @changed="notice.refresh" />
       </PageHead>
       <p v-if="n.status === 'withdrawn'" class="told">已经撤回：{{ n.withdrawn_reason }}</p>
@@ -47,6 +51,12 @@ const estateId = useEstateOf(() => n.value?.audience)
       </section>
       <UnreleasedNote />
       <p v-for="w in n.warnings?.filter((w) => ['glyph_missing', 'id_number', 'owner_phone', 'file_withheld'].includes(w.code))" :key="w.message" class="told">{{ w.message }}</p>
+      <section v-if="objections.data.value?.total" class="card remarks">
+        <h2>异议 <small>{{ objections.data.value.total }} 件</small></h2>
+        <p v-if="n.status === 'withdrawn'" class="hint">公示撤回后，已收到的异议仍须处理完；重新公示不能代替答复。</p>
+        <ObjectionCase v-for="o in openFirst" :key="o.id" :notice-id="id" :objection="o" @answered="refresh" />
+      </section>
+      <SuggestionList :id="id" class="remarks" />
       <div class="two" :class="{ alone: n.kind === 'outage' }">
         <section class="card">
           <h2>{{ CODES.notice_status[n.status] }} <small>{{ n.status === 'draft' && n.reviewed ? '已审核，待发布' : '' }}{{ n.published_at && day(n.published_at) + '发布' }}{{ n.ends_on ? `，公示到${day(n.ends_on)}${n.ends_provisional ? '（暂定）' : ''}` : '' }}</small></h2>
@@ -60,12 +70,6 @@ const estateId = useEstateOf(() => n.value?.audience)
       </div>
       <NoticeVersions :notice="n" />
       <PostingList v-if="n.allowed.includes('post') || n.postings.length" :notice="n" @changed="notice.refresh" />
-      <section v-if="objections.data.value?.total" class="card">
-        <h2>异议 <small>{{ objections.data.value.total }} 件</small></h2>
-        <p v-if="n.status === 'withdrawn'" class="hint">公示撤回后，已收到的异议仍须处理完；重新公示不能代替答复。</p>
-        <ObjectionCase v-for="o in objections.data.value.items" :key="o.id" :notice-id="id" :objection="o" @answered="objections.refresh" />
-      </section>
-      <SuggestionList :id="id" />
     </template>
   </LoadState>
 </template>
@@ -73,4 +77,5 @@ const estateId = useEstateOf(() => n.value?.audience)
 <style scoped>
 .two.alone { grid-template-columns: 1fr; }
 .revision { margin: 16px 0; }
+.remarks { margin-bottom: 16px; }
 </style>

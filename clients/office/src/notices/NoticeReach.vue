@@ -3,6 +3,7 @@ import type { Schema } from '../api/client'
 import BarLine from '../parts/BarLine.vue'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { count } from '../words'
+import UnreadDoors from './UnreadDoors.vue'
 
 // How many households know of a notice.
 defineProps<{ notice: Schema['StaffOfficeNotice'] }>()
@@ -19,5 +20,6 @@ defineEmits<{ changed: [] }>()
         </tr>
       </tbody>
     </table>
+    <UnreadDoors v-if="['published', 'ended'].includes(notice.status)" :notice="notice" />
   </section>
 </template>

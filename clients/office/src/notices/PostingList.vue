@@ -19,7 +19,7 @@ const params = { path: { id: props.notice.id } }
 const mayPost = computed(() => props.notice.allowed.includes('post'))
 const tellsDoors = computed(() => mayPost.value && props.notice.kind !== 'outage')
 const units = useQuery(async () => (tellsDoors.value ? want(api.GET('/api/v1/staff/notices/{id}/readers/units', { params })) : undefined))
-watch(() => props.notice.households_told_in_person, () => units.refresh())
+watch(() => props.notice, () => units.refresh())
 const left = computed(() => units.data.value?.items.filter((u) => u.missing) ?? [])
 const posting = ref(false)
 const form = reactive({ place: '', posted_on: dateOf() })

@@ -4,7 +4,7 @@ import { useQuery } from '../api/query'
 import { findHomes, findVoters, type FoundHomes } from './findHomes'
 
 // A home, found by its door; of one estate where that is known. With a motion, the value is the home's voter.
-const props = defineProps<{ estateId?: string; motionId?: string }>()
+const props = defineProps<{ estateId?: string; motionId?: string; optional?: boolean }>()
 const home = defineModel<string>({ required: true })
 const words = defineModel<string>('door', { default: '' })
 const { data, failed, loading } = useQuery(async (): Promise<FoundHomes | undefined> => {
@@ -29,11 +29,11 @@ watch(data, (now, before) => {
 
 <template>
   <label
-    >门牌<input v-model.lazy="words" required maxlength="60" placeholder="例如：1-1-101" @change="home = ''"
+    >门牌<input v-model.lazy="words" :required="!optional" maxlength="60" placeholder="例如：1-1-101" @change="home = ''"
   /></label>
   <label
     >哪一户
-    <select v-model="home" required>
+    <select v-model="home" :required="!optional || !!words.trim()">
       <option v-if="!home" value="" disabled>{{ prompt }}</option>
       <option v-for="choice in found?.choices" :key="choice.id" :value="choice.id">{{ choice.words }}</option>
     </select>
