@@ -36,6 +36,7 @@ staff_tasks:
     description: 今天要办什么，以及发给本人的消息
     operations:
       - {id: get-staff-todo, summary: 列出今日待办}
+      - {id: get-staff-todo-summary, summary: 查看最新的险情和待办数}
       - {id: get-staff-todo-pdf, summary: 打印小区或楼栋的待办清单}
       - {id: get-staff-first-day, summary: 查看初次使用的进度：从导入名册到首次表决}
       - {id: get-staff-search, summary: 搜索小区、房屋、人员、表决、诉求、方案和项目}

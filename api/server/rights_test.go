@@ -684,6 +684,7 @@ var who = map[string]string{
 	"GET /api/v1/staff/overview":                                                      "street community county",
 	"GET /api/v1/staff/overview/days":                                                 "street community county",
 	"GET /api/v1/staff/todo":                                                          "street community grid department",
+	"GET /api/v1/staff/todo/summary":                                                  "street community grid department",
 	"GET /api/v1/staff/todo.pdf":                                                      "street community grid department",
 	"PUT /api/v1/staff/motions/{id}/ballots/{voter_id}":                               "street community grid",
 	"POST /api/v1/staff/motions/{id}/ballots/{voter_id}/confirm":                      "street community",

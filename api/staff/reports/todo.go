@@ -17,6 +17,9 @@ func (h *handlers) registerTodo(a *api.API) {
 	const tag = "今日待办"
 	api.Handle(a, staff.GetRoute("/todo", tag, "list the caller's tasks for today, by place", model.ReadTodo),
 		h.listTodo)
+	api.Handle(a, staff.GetRoute("/todo/summary", tag, "the newest open dangers and the number of tasks, for polling",
+		model.ReadTodo),
+		h.summarizeTodo)
 	api.Handle(a, staff.GetRoute("/todo.pdf", tag, "the tasks in an estate or building, in walking order, A4",
 		model.ReadTodo),
 		h.printTodo)
@@ -31,6 +34,7 @@ type todoBody struct {
 	Soon   []reporting.Deadline `json:"soon" doc:"the events that begin, end or are due within seven days, the soonest first"`
 
 	Unchecked []casebody.CaseBody `json:"unchecked" doc:"the first 20 cases of the task cases_unchecked, the oldest first"`
+	Badges    reporting.Badges    `json:"badges" doc:"the numbers of the console's menu"`
 }
 
 func (h *handlers) listTodo(ctx context.Context, _ *struct{}) (*api.Body[todoBody], error) {
@@ -39,7 +43,7 @@ func (h *handlers) listTodo(ctx context.Context, _ *struct{}) (*api.Body[todoBod
 		return nil, err
 	}
 	now := h.Reporting.Now()
-	body := todoBody{AsOf: now, Items: today.Jobs, Total: today.Total, Soon: today.Soon}
+	body := todoBody{AsOf: now, Items: today.Jobs, Total: today.Total, Soon: today.Soon, Badges: today.CountBadges()}
 	body.Danger = api.AllOf(today.Danger, casebody.ListedCase(now)).Items
 	body.Unchecked = api.AllOf(today.Unchecked, casebody.ListedCase(now)).Items
 	return api.Answer(body), nil

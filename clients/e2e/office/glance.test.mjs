@@ -39,9 +39,8 @@ test('consent is seen at a glance, and the result is one page', async () => {
   await openMenu(page, '更多')
   assert.match(await download(page, '下载公告附件'), /全部投完/)
 
-  const asked = page.waitForResponse('**/staff/todo')
   await page.reload()
-  const { total, items } = await (await asked).json()
+  const { total, items } = await call(await logIn('street'), 'GET', '/todo')
   const doors = items.find((item) => item.code === 'doors').count
   assert.equal(
     await page

@@ -20,14 +20,15 @@ test('timers do not keep the console open, and typing does', async (t) => {
   const askSession = () => fetch(BASE + '/api/v1/staff/session', { headers })
   const limit = 1000 * (await (await askSession()).json()).idle_seconds
 
+  await page.clock.fastForward(11_000) // A request that follows an input at once counts as its effect.
   const sent = []
   page.on('request', (request) => request.url().includes('/todo') && sent.push(request.headers()['x-unattended']))
   for (let minute = 0; minute < 5; minute++) await page.clock.fastForward(60_000)
-  await Promise.all([page.waitForResponse('**/todo'), page.clock.fastForward(0.7 * limit)])
-  assert.deepEqual(sent, ['true'])
+  await Promise.all([page.waitForResponse('**/todo/summary*'), page.clock.fastForward(0.7 * limit)])
+  assert.deepEqual([...new Set(sent)], ['true'])
   const [report] = await Promise.all([page.waitForRequest('**/staff/session'), words.press('End')])
   assert.equal(report.headers()['x-unattended'], undefined)
-  await Promise.all([page.waitForResponse('**/todo'), page.clock.fastForward(0.7 * limit)])
+  await Promise.all([page.waitForResponse('**/todo/summary*'), page.clock.fastForward(0.7 * limit)])
   assert.ok(await words.isVisible())
 
   await Promise.all([

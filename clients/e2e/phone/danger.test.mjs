@@ -10,7 +10,7 @@ async function openConsole(p) {
   const page = await p.context.newPage()
   await page.setViewportSize({ width: 1366, height: 650 })
   await page.goto(BASE + '/office/?demo=street')
-  await page.getByRole('link', { name: '马上处理' }).waitFor()
+  await page.getByRole('link', { name: '马上处理' }).first().waitFor()
   return page
 }
 

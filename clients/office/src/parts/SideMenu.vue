@@ -1,16 +1,15 @@
 <script setup lang="ts">
-import { computed, onScopeDispose, ref, watch } from 'vue'
+import { computed, onScopeDispose, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import { useAction } from '../api/action'
 import { api } from '../api/client'
-import { usePolling } from '../api/polling'
-import { useQuery } from '../api/query'
 import type { StaffMember } from '../api/session'
 import { findCurrent, menuOf, type Entry } from '../menu'
 import { preloadPages } from '../router'
 import { logOut } from '../session/reopen'
 import { useStatus } from '../system/status'
-import { isTodoStale, lastTodo, loadTodo } from '../today/todo'
+import MenuDangers from '../today/MenuDangers.vue'
+import { badges, followSummary } from '../today/summary'
 import { CODES } from '../words'
 import LineIcon from './LineIcon.vue'
 import SearchBox from './SearchBox.vue'
@@ -25,16 +24,12 @@ const area = ref('')
 if (may('areas.read')) api.GET('/api/v1/staff/areas').then(({ data }) => (area.value = data?.[0]?.name ?? ''), () => {})
 
 // How much waits, beside the entry where it is done.
-const todo = useQuery(async () => (may('todo.read') ? loadTodo() : undefined))
-const refreshCounts = () => route.path !== '/today' && todo.refresh() // that page reads it itself
-usePolling(refreshCounts, 10 * 60_000)
-watch(() => route.path, () => isTodoStale() && refreshCounts())
+if (may('todo.read')) followSummary()
 const status = useStatus(may('system.manage'))
-const countOf = (code: string) => lastTodo.value?.items.find((item) => item.code === code)?.count ?? 0
 const counts = computed<Record<string, { count?: number; late?: boolean }>>(() => ({
   '/system': { count: status.data.value?.checks.filter((check) => check.level === 'warning').length },
-  '/today': { count: (lastTodo.value?.total ?? 0) - countOf('doors') }, // a door to visit is no task
-  '/complaints': { count: countOf('cases_overdue'), late: true },
+  '/today': { count: badges.value?.tasks },
+  '/complaints': { count: badges.value?.overdue_cases, late: true },
 }))
 const countUnder = (entries: Entry[]): number => entries.reduce((sum, e) => sum + (counts.value[e.path]?.count ?? 0), 0)
 const current = computed(() => findCurrent({ front, more }, route.path))
@@ -65,6 +60,7 @@ onScopeDispose(() => clearTimeout(later))
         </template>
       </template>
     </nav>
+    <MenuDangers />
     <footer>
       <RouterLink to="/account">{{ member.name || member.username }}</RouterLink>
       <small>{{ CODES.role[member.role] }} · <button @click="leaving.run">退出</button></small>

@@ -6,13 +6,13 @@ import { session } from '../api/session'
 import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
-import { CODES, dayAndTime, timeOf } from '../words'
 import DeadlineList from './DeadlineList.vue'
 import DoorsLeft from './DoorsLeft.vue'
 import FirstDay from './FirstDay.vue'
 import { groupJobs } from './groups'
 import KindRows from './KindRows.vue'
-import { loadTodo } from './todo'
+import OpenDangers from './OpenDangers.vue'
+import { loadTodo } from './summary'
 import UncheckedCases from './UncheckedCases.vue'
 
 const todo = useQuery(loadTodo)
@@ -21,7 +21,6 @@ usePolling(todo.refresh, 60_000)
 const groups = computed(() => (todo.data.value ? groupJobs(todo.data.value) : []))
 const doors = computed(() => todo.data.value?.items?.find((item) => item.code === 'doors'))
 const unchecked = computed(() => todo.data.value?.items?.find((item) => item.code === 'cases_unchecked'))
-const danger = computed(() => todo.data.value?.danger?.[0]) // never two on a screen
 
 const today = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long', day: 'numeric', weekday: 'long', timeZone: 'Asia/Shanghai' }).format()
 
@@ -39,14 +38,9 @@ onScopeDispose(() => removeEventListener('keydown', key))
 
 <template>
   <PageHead title="今日待办" :crumb="today"><RouterLink class="button" to="/inbox">我的消息</RouterLink><button @click="printPage">打印今天的清单</button><RouterLink v-if="session.member!.rights.includes('notices.write')" class="button go" to="/notices/new">写通知</RouterLink></PageHead>
+  <OpenDangers />
   <FirstDay />
   <LoadState :data="todo.data.value" :failed="todo.failed.value" @again="todo.refresh">
-    <div v-if="danger" class="now-do">
-      <b>{{ CODES.danger[danger.danger!] }}</b>
-      <span>{{ danger.estate }} {{ danger.building }}，{{ timeOf(danger.danger_at ?? danger.filed_at) }} 上报，须在 {{ dayAndTime(danger.due_at) }} 前到场处理。</span>
-      <RouterLink v-if="todo.data.value!.danger.length > 1" class="late" to="/complaints?list=danger">还有其他险情 ›</RouterLink>
-      <RouterLink class="button" :to="'/complaints/' + danger.id">马上处理</RouterLink>
-    </div>
     <UncheckedCases v-if="unchecked" :cases="todo.data.value!.unchecked" :total="unchecked.count" />
     <div class="cols">
       <div ref="list" class="stack">
