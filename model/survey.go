@@ -214,6 +214,8 @@ type SurveyRemark struct {
 	PropertyID  string
 	ComplaintID string
 	NoDanger    bool // the street has ruled the danger out
+	// DangerAt is set while words of an anonymous survey are a task that awaits either decision. They have no home.
+	DangerAt *time.Time
 }
 
 // SurveyTally caches the statistics of a survey, or of one group of its responses, such as a building's. For a survey

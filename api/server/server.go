@@ -429,6 +429,7 @@ func (s *Server) RunClockJobs(ctx context.Context) {
 		"cases":           s.Complaints.HandleDue,
 		"tell audiences":  s.Notices.Deliver,
 		"tell of surveys": s.Surveys.Deliver,
+		"raise dangers":   s.Surveys.RaiseAnonymousDangers,
 		"tend sessions":   s.Identity.MaintainSessions,
 		"forget answers":  s.deleteIdempotencyKeys,
 		"end waiting":     s.Waiting.EndOverdue,

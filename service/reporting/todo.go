@@ -113,14 +113,16 @@ WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @
 	answersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count, COUNT(m.postponed_from) AS overdue
 FROM ` + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
-	// surveyDangers counts, by survey and estate, the homes whose survey remarks may report a danger and await a clerk.
-	// The test danger_at <= @now holds whenever danger_at is set. It is written that way so that the database uses the
-	// index on that column.
-	surveyDangers = `SELECT v.id AS survey_id, v.title, e.id AS estate_id, e.name AS estate, COUNT(*) AS count,
-SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
+	// surveyDangers counts, by survey and estate, the homes whose survey remarks may report a danger and await a clerk,
+	// and such remarks of anonymous surveys, which have no estate. The test danger_at <= @now holds whenever danger_at is
+	// set. It is written that way so that the database uses the index on that column.
+	surveyDangers = `SELECT v.id AS survey_id, v.title, h.estate_id, COALESCE(e.name, v.audience_label) AS estate,
+COUNT(*) AS count, SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
-FROM survey_homes h CROSS JOIN surveys v ON v.id = h.survey_id CROSS JOIN estates e ON e.id = h.estate_id
-WHERE h.danger_at <= @now AND v.area_code BETWEEN @area GROUP BY v.id, v.title, e.id, e.name ORDER BY e.name, v.id`
+FROM (SELECT survey_id, estate_id, danger_at FROM survey_homes WHERE danger_at <= @now
+UNION ALL SELECT survey_id, '', danger_at FROM survey_remarks WHERE danger_at <= @now) h
+CROSS JOIN surveys v ON v.id = h.survey_id LEFT JOIN estates e ON e.id = h.estate_id
+WHERE v.area_code BETWEEN @area GROUP BY v.id, v.title, v.audience_label, h.estate_id, e.name ORDER BY e.name, v.id`
 	// surveyRemarks selects the surveys with dissatisfied answers or remarks that no clerk has been through.
 	surveyRemarks = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list

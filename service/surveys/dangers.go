@@ -8,6 +8,7 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -15,35 +16,54 @@ import (
 	"gongdi/model/rule/opinion"
 )
 
-// namesDanger reports whether a free-text answer mentions a danger (险情), by the same rule as for complaints.
-func namesDanger(questions []opinion.Question, answers opinion.Answers, written time.Time) bool {
-	return slices.ContainsFunc(questions, func(q opinion.Question) bool {
-		text := answers[q.Code].Text
-		return q.Type == opinion.Text && text != "" && len(complaint.FindDangers(text, quantity.DateOf(written))) > 0
+// listDangerWords returns the free-text answers that mention a danger (险情), by the same rule as for complaints.
+func listDangerWords(questions []opinion.Question, answers opinion.Answers, written time.Time) []string {
+	return slicex.Filter(listWords(questions, answers), func(text string) bool {
+		return len(complaint.FindDangers(text, quantity.DateOf(written))) > 0
 	})
 }
 
-// noteDanger creates a follow-up task for staff if a home's free-text survey answers mention a danger (险情). It ignores
-// sensitive questions, and surveys in which staff may not see which home gave an answer. It creates no task if staff
-// have already dealt with the same text, or if the text can be linked to a recent complaint (诉求) from its author. The
-// task is stored in survey_homes rather than with the response, so it remains if the response is later replaced or
-// rejected.
+// appendNewWords appends r to remarks, unless one of them has the same words.
+func appendNewWords(remarks []Remark, r Remark) []Remark {
+	if slices.ContainsFunc(remarks, func(other Remark) bool { return slices.Equal(other.Words, r.Words) }) {
+		return remarks
+	}
+	return append(remarks, r)
+}
+
+// noteDanger creates a follow-up task for staff if a home's free-text answers mention a danger (险情), in a survey that
+// is read by door or in a poll's questionnaire. It ignores sensitive questions.
 func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string, asked []opinion.Question,
 	answers opinion.Answers) error {
-	questions := listReadByDoor(asked)
-	if !isReadByDoor(v) || !namesDanger(questions, answers, s.Now()) {
+	if !isReadByDoor(v) && v.MotionID == "" {
 		return nil
 	}
-	if err := s.lockHome(tx, v.ID, home); err != nil {
+	questions := listReadByDoor(asked)
+	words := listDangerWords(questions, answers, s.Now())
+	if len(words) == 0 {
+		return nil
+	}
+	if isReadByDoor(v) {
+		words = listWords(questions, answers)
+	}
+	r := Remark{PropertyID: home, AuthorID: authorID, Words: words, AnsweredAt: s.Now()}
+	r.Digest = s.digestRemark(v.ID, home, words)
+	return s.raiseTask(tx, v.ID, r)
+}
+
+// raiseTask creates the task for a home's remark about a danger, unless staff have already dealt with the same text, or
+// the text can be linked to a recent complaint (诉求) from its author. The task is stored in survey_homes rather than with
+// the response, so it remains if the response is later replaced or rejected.
+func (s *Service) raiseTask(tx *gorm.DB, surveyID string, r Remark) error {
+	if err := s.lockHome(tx, surveyID, r.PropertyID); err != nil {
 		return err
 	}
-	r := Remark{PropertyID: home, AuthorID: authorID, Words: listWords(questions, answers), AnsweredAt: s.Now()}
-	r.Digest = s.digestRemark(v.ID, home, r.Words)
-	if isSettled, err := s.settleIfReported(tx, v.ID, r, nil); err != nil || isSettled {
+	r.IsTask = false // Linking these words must not end the task for the home's other words.
+	if isSettled, err := s.settleIfReported(tx, surveyID, r, nil); err != nil || isSettled {
 		return err
 	}
 	const mark = "UPDATE survey_homes SET danger_at = COALESCE(danger_at, ?) WHERE survey_id = ? AND property_id = ?"
-	return store.Exec(tx, "note a danger in survey "+v.ID, mark, s.Now(), v.ID, home)
+	return store.Exec(tx, "note a danger in survey "+surveyID, mark, s.Now(), surveyID, r.PropertyID)
 }
 
 // reportLead is how much earlier than a survey response a complaint may arrive and still be linked to it. A resident
@@ -82,7 +102,11 @@ func (s *Service) settleIfReported(tx *gorm.DB, surveyID string, r Remark, ofHom
 const ownHomesWithTask = `SELECT h.survey_id, h.property_id FROM (
 SELECT survey_id, property_id FROM survey_responses WHERE resident_id = @resident
 UNION SELECT survey_id, property_id FROM replaced_responses WHERE resident_id = @resident
-UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident) a
+UNION SELECT survey_id, property_id FROM waiting_answers WHERE resident_id = @resident
+UNION SELECT f.survey_id, f.property_id FROM ballots b JOIN survey_forms f ON f.id = b.form_id
+WHERE b.resident_id = @resident
+UNION SELECT v.id, w.property_id FROM waiting_answers w CROSS JOIN surveys v ON v.motion_id = w.motion_id
+WHERE w.resident_id = @resident AND +w.motion_id <> '') a
 CROSS JOIN survey_homes h ON h.survey_id = a.survey_id AND h.property_id = a.property_id
 WHERE h.danger_at IS NOT NULL AND h.estate_id = @estate ORDER BY h.survey_id, h.property_id`
 

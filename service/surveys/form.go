@@ -81,6 +81,7 @@ func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) erro
 // FilledForm holds a household's answers to a questionnaire, such as the one that accompanies its ballot.
 type FilledForm struct {
 	PropertyID string
+	AuthorID   string // the account that filled in a poll's questionnaire on a phone
 	Answers    opinion.Answers
 	Ticked     []string // codes of the sensitive questions that the respondent agreed to answer
 }
@@ -110,11 +111,14 @@ func (f FilledForm) validateFilled(v *model.Survey) ([]opinion.Question, opinion
 const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property_id = ? ORDER BY laid_at DESC, id DESC"
 
 // SaveAnswers validates and stores the questionnaire that a household filled in with its ballot (一户一表), and returns the
-// stored form's ID. If the household already has a form with identical answers, it returns that ID. The caller must
-// have locked the household's row on the voter roll.
+// stored form's ID. If the household already has a form with identical answers, it returns that ID. Free text that
+// mentions a danger (险情) creates a task for staff. The caller must have locked the household's row on the voter roll.
 func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (string, error) {
 	questions, answers, err := f.Validate(v)
 	if err != nil {
+		return "", err
+	}
+	if err := s.noteDanger(tx, v, f.PropertyID, f.AuthorID, questions, answers); err != nil {
 		return "", err
 	}
 	said, err := opinion.Encode(answers)

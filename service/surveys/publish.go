@@ -93,6 +93,9 @@ func (s *Service) Close(ctx context.Context, caller model.Caller, id string) (*m
 	if err != nil {
 		return nil, err
 	}
+	if v.Anonymous { // Its answers lock the survey itself.
+		return v, s.raiseDangersOf(ctx, v)
+	}
 	// Locking the homes makes an answer in progress on another node either commit first, or restart and be too late.
 	// Inside the transaction above, the lock would lose to every new answer.
 	return v, store.Tx(ctx, s.DB, func(tx *gorm.DB) error {

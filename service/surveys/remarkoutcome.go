@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	errNoRemark          = fault.New(fault.Conflict, "no_such_remark", "这户没有留言，或者留言已经更改、删除，请重新查看")
+	errNoRemark          = fault.New(fault.Conflict, "no_such_remark", "没有这条留言，或者留言已经更改、删除，请重新查看")
 	errStreetMustRuleOut = fault.ErrForbidden.WithDetail("不是险情的，须由街道确认；要办的，请转为反映")
 )
 
@@ -36,12 +36,16 @@ type RemarkDecision struct {
 }
 
 // DecideRemark turns a home's survey remark into a case (转为反映) by calling file, or records that it is no danger (不是险情).
-// It returns the id of the remark's case, if any. Repeating a decision changes nothing.
+// It returns the id of the remark's case, if any. Repeating a decision changes nothing. In an anonymous survey home must
+// be empty, and the digest names the remark.
 func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
 	file func(*gorm.DB, Remark) (string, error)) (string, error) {
 	isCase := d.Outcome == "case"
-	if !isReadByDoor(v) {
+	if !listsRemarks(v) || v.Anonymous != (home == "") {
 		return "", errNotByDoor
+	}
+	if v.Anonymous && d.Digest == "" {
+		return "", fault.InvalidField("body.digest", "匿名问卷没有门牌，请指明是哪一条留言")
 	}
 	if !isCase && !caller.May(model.ConductCases) {
 		return "", errStreetMustRuleOut
@@ -58,7 +62,7 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 		case outcome.ComplaintID != "", isRuledOut:
 			return outcome.ComplaintID, nil
 		case !isFound && !isCase:
-			return "", errNoRemark.WithDetail("这户没有可能有险情的留言，或者留言已经更改，请重新查看")
+			return "", errNoRemark.WithDetail("没有这条可能有险情的留言，或者留言已经更改，请重新查看")
 		case !isFound:
 			return "", errNoRemark
 		}
@@ -79,13 +83,20 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 }
 
 // lockRemarks locks a home's row in a survey and returns the home's remarks: its responses that express dissatisfaction
-// or have free text. It also returns staff's decisions on them, keyed by Remark.Digest.
+// or have free text. It also returns staff's decisions on them, keyed by Remark.Digest. In an anonymous survey it locks
+// the survey, and returns all remarks.
 //
 // A response that reported a danger (险情) may have been replaced or erased before staff checked it. If no other remark
 // of the home awaits that check, the result includes a remark without text, so that staff can still close the task.
 func (s *Service) lockRemarks(tx *gorm.DB, v *model.Survey,
 	home string) ([]Remark, map[string]model.SurveyRemark, error) {
-	if err := s.lockHome(tx, v.ID, home); err != nil {
+	var err error
+	if v.Anonymous {
+		err = s.DB.LockRows(tx, "surveys", "id = ?", v.ID)
+	} else {
+		err = s.lockHome(tx, v.ID, home)
+	}
+	if err != nil {
 		return nil, nil, err
 	}
 	list, err := s.readRemarks(tx, v, home)

@@ -16,9 +16,9 @@ import (
 // Remark is a survey response as listed for its dissatisfaction or free text, with its home's door number. A Remark
 // without text may also stand for an unchecked danger (险情) whose answer was replaced or erased.
 type Remark struct {
-	PropertyID   string   `json:"property_id"`
+	PropertyID   string   `json:"property_id" doc:"the id of the home; empty in an anonymous survey"`
 	EstateID     string   `json:"estate_id"`
-	Estate       string   `json:"estate"`
+	Estate       string   `json:"estate" doc:"the name of the estate or, in an anonymous survey, of the audience"`
 	Label        string   `json:"label"`
 	Grade        string   `json:"grade,omitempty" doc:"the label of the grade chosen in the overall question or, if there is none, in the first satisfaction question"`
 	Dissatisfied bool     `json:"dissatisfied,omitempty"`
@@ -62,11 +62,17 @@ type WaitingForm struct {
 	AnsweredAt time.Time
 }
 
+// listsRemarks reports whether a survey has a list of remarks. That of a poll's questionnaire or of an anonymous survey
+// has only the dangers (险情).
+func listsRemarks(v *model.Survey) bool {
+	return isReadByDoor(v) || v.MotionID != "" || v.Anonymous
+}
+
 // ListRemarks returns a page of a survey's dissatisfied homes and free-text remarks, and records the reading in the
 // audit log.
 func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model.Survey,
 	p registry.Page) (list Remarks, err error) {
-	if !isReadByDoor(v) {
+	if !listsRemarks(v) {
 		return Remarks{}, errNotByDoor
 	}
 	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
@@ -77,7 +83,13 @@ func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model
 		return Remarks{}, err
 	}
 	list.Items = list.Items[min(p.Offset, list.Total):min(p.Offset+p.Limit, list.Total)]
-	return list, s.recordAccess(ctx, caller, v, "read response", "不满意和留了话的各户，含房号")
+	switch {
+	case isReadByDoor(v):
+		return list, s.recordAccess(ctx, caller, v, "read response", "不满意和留了话的各户，含房号")
+	case list.Total+len(list.Erased) > 0:
+		return list, s.recordAccess(ctx, caller, v, "read response", "可能有险情的留言")
+	}
+	return list, nil
 }
 
 // readRemarks returns all remarks of a survey with their outcomes, or those of one home if home is not empty.
@@ -87,7 +99,15 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 		return Remarks{}, err
 	}
 	questions := listReadByDoor(asked)
-	all, err := s.readWritten(db, v.ID, home, questions)
+	var all []Remark
+	switch {
+	case v.Anonymous:
+		all, err = s.readAnonymousDangers(db, v, questions)
+	case v.MotionID != "":
+		all, err = s.readPollDangers(db, v, home, questions)
+	default:
+		all, err = s.readWritten(db, v, home, questions)
+	}
 	if err != nil {
 		return Remarks{}, err
 	}
@@ -101,14 +121,21 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 			continue
 		}
 		r.Digest = s.digestRemark(v.ID, r.PropertyID, r.Words)
-		outcome, isSettled := outcomes[r.Digest]
+		outcome, isStored := outcomes[r.Digest]
+		isSettled := isStored && outcome.DangerAt == nil
 		r.CaseID = outcome.ComplaintID
 		r.NoDanger = outcome.NoDanger
 		r.IsTask = r.Danger && r.homeHasTask && !isSettled
 	}
 	list := sortRemarks(all)
-	list.Erased = s.listErasedDangers(v.ID, all)
-	list.Graded = findGraded(questions).Code
+	if v.Anonymous {
+		list.Erased = listWordlessTasks(v, all, outcomes)
+	} else {
+		list.Erased = s.listErasedDangers(v.ID, all)
+	}
+	if isReadByDoor(v) {
+		list.Graded = findGraded(questions).Code
+	}
 	list.outcomes = outcomes
 	return list, nil
 }
@@ -117,16 +144,16 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 // grade. It also returns a Remark without text for every home that has not responded. An unverified resident's
 // undecided answer is included only if it mentions a danger (险情), and a replaced one only if its words were unread.
 // A non-empty home limits the result to that home.
-func (s *Service) readWritten(db *gorm.DB, surveyID, home string, questions []opinion.Question) ([]Remark, error) {
-	waiting, err := s.ReadWaiting(db, surveyID)
+func (s *Service) readWritten(db *gorm.DB, v *model.Survey, home string, questions []opinion.Question) ([]Remark, error) {
+	waiting, err := s.ReadWaiting(db, v)
 	if err != nil {
 		return nil, err
 	}
-	doors, err := s.readDoorAnswers(db, surveyID, home)
+	doors, err := s.readDoorAnswers(db, v.ID, home)
 	if err != nil {
 		return nil, err
 	}
-	replaced, err := readReplacedWords(db, surveyID, home)
+	replaced, err := readReplacedWords(db, v.ID, home)
 	if err != nil {
 		return nil, err
 	}
@@ -187,8 +214,8 @@ func findGraded(questions []opinion.Question) opinion.Question {
 
 func (d *doorAnswer) newRemark(questions []opinion.Question, answers opinion.Answers, written time.Time) Remark {
 	return Remark{PropertyID: d.PropertyID, EstateID: d.EstateID, Estate: d.Estate, Label: d.Door,
-		Stairwell: d.Stairwell, Words: listWords(questions, answers), Danger: namesDanger(questions, answers, written),
-		AnsweredAt: written, homeHasTask: d.DangerAt != nil}
+		Stairwell: d.Stairwell, Words: listWords(questions, answers), AnsweredAt: written,
+		Danger: len(listDangerWords(questions, answers, written)) > 0, homeHasTask: d.DangerAt != nil}
 }
 
 func listWords(questions []opinion.Question, answers opinion.Answers) (words []string) {

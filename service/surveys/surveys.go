@@ -38,7 +38,7 @@ type Hooks struct {
 	AcceptedChanged func(tx *gorm.DB, responseID string, counts bool) error
 	// ReadWaiting is a hook that returns, by home id, the survey answers of unverified residents that no clerk has
 	// accepted or rejected.
-	ReadWaiting func(db *gorm.DB, surveyID string) (map[string][]WaitingForm, error)
+	ReadWaiting func(db *gorm.DB, v *model.Survey) (map[string][]WaitingForm, error)
 	// FindReports is a hook that returns the ids of the cases that a resident has filed in a home's estate since the given
 	// time, and that contain all of texts.
 	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)

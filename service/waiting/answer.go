@@ -75,7 +75,12 @@ func (s *Service) admit(tx *gorm.DB, q Question, b *model.Binding, c Content) er
 	case c.Choice == "":
 		return fault.InvalidField("body.choice", "请选同意、不同意或弃权")
 	}
-	return s.Ballots.ValidateVote(tx, c.toVote(q.Motion.ID, q.voterID))
+	if err := s.Ballots.ValidateVote(tx, c.toVote(q.Motion.ID, q.voterID)); err != nil {
+		return err
+	}
+	form := c.toForm(b.PropertyID)
+	form.AuthorID = b.ResidentID
+	return s.Surveys.NoteWaitingDanger(tx, q.Motion.ID, form)
 }
 
 const answersOfAccount = "SELECT * FROM waiting_answers WHERE resident_id = ? AND +motion_id = ? AND +survey_id = ?"

@@ -4,6 +4,7 @@
 package waiting
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 
@@ -135,8 +136,12 @@ func (s *Service) decryptContent(a *answer) (c Content, _ error) {
 // ReadForms returns unverified residents' answers to a survey that still await a clerk's decision, keyed by home id.
 // Answers that lapsed without a decision are included until their content is erased. Staff use the content to see any
 // danger (险情) that a resident reported in an answer.
-func (s *Service) ReadForms(db *gorm.DB, surveyID string) (map[string][]surveys.WaitingForm, error) {
-	rows, err := s.readAnswers(db, "w.survey_id = @key AND w.content <> ''", surveyID)
+func (s *Service) ReadForms(db *gorm.DB, v *model.Survey) (map[string][]surveys.WaitingForm, error) {
+	subject := "w.survey_id"
+	if v.MotionID != "" { // A poll's questionnaire is answered with the poll.
+		subject = "w.motion_id"
+	}
+	rows, err := s.readAnswers(db, subject+" = @key AND w.content <> ''", cmp.Or(v.MotionID, v.ID))
 	if err != nil {
 		return nil, err
 	}

@@ -292,7 +292,7 @@ var exceptions = []struct{ pkg, tables, reason string }{
 	{"service/registry", "endings motions residents roll_corrections roll_properties waiting_answers",
 		"an import is taken back only while no vote builds on it, and undoes no death; a closed account speaks for no owner; " +
 			"a binding says whether it has waiting answers"},
-	{"service/surveys", "waiting_answers", "the list of doors marks a home whose answer waits; a remark has its author"},
+	{"service/surveys", "ballots waiting_answers", "the list of doors marks a home whose answer waits; a remark has its author"},
 	{"service/voting/texting", "sms_messages sms_runs", "receipts say which voters an SMS reached"},
 	{"service/voting", "doubts files owners property_changes representations roster_import_homes staff surveys waiting_answers",
 		"a roll is drawn from the owners and their history in one statement; lists name staff and questionnaires; " +

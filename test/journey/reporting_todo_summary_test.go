@@ -77,14 +77,13 @@ func TestTheSummaryShowsADangerToThoseWhoseListHasIt(t *testing.T) {
 func TestTheBadgesCountTheTasksWithoutTheDoors(t *testing.T) {
 	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
-		d.put("临江花园", nil)
 		d.report("楼道有煤气味")
-		d.Wait(3 * time.Hour)
-		clerk := d.account.enter()
-		todo := d.Get(clerk, staffAPI+"todo").Want(200)
+		d.pass(3 * time.Hour)
+		d.put("临江花园", nil)
+		todo := d.Get(d.clerk, staffAPI+"todo").Want(200)
 		doors := counted(todo)["doors"]
 		want := fmt.Sprintf(`"badges":{"tasks":%v,"overdue_cases":1}`, todo.Number("total")-doors)
-		d.Get(clerk, todoSummary).Want(200).Has(want)
+		d.Get(d.clerk, todoSummary).Want(200).Has(want)
 		if doors == 0 || !strings.Contains(string(todo.Raw), want) {
 			t.Errorf("want doors and %s: %s", want, todo.Raw)
 		}

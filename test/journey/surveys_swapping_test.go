@@ -51,10 +51,13 @@ func TestSwappingWhoAnsweredChangesNoStaffRead(t *testing.T) {
 		}
 		const results = " street /api/v1/staff/surveys/<estate survey>/"
 		for key, want := range map[string]string{
-			"few" + results + "results":        `"responses":4,`,
-			"many" + results + "results":       `"responses":10,`,
-			"closed" + results + "answers.csv": "第5个留言",
-			"closed" + results + "report.pdf":  "手机6份",
+			"few" + results + "results":                `"responses":4,`,
+			"many" + results + "results":               `"responses":10,`,
+			"closed" + results + "answers.csv":         "第5个留言",
+			"closed" + results + "remarks":             "第5个留言",
+			"closed street /api/v1/staff/todo/summary": `"survey_dangers":12`,
+			"many street /api/v1/staff/todo/summary":   `"survey_dangers":0`,
+			"closed" + results + "report.pdf":          "手机6份",
 		} {
 			if !strings.Contains(strings.ReplaceAll(reads[key], " ", ""), want) {
 				t.Errorf("%s, %s lacks %s: %s", engine, key, want, reads[key])
@@ -163,7 +166,7 @@ func openSweeper(t *testing.T, h *apitest.App) *sweeper {
 // estates' shares differ between the runs too.
 func (w *sweeper) answer(run swapRun, from, to int) {
 	for i := from; i < to; i++ {
-		body := object{"answers": object{"s": run.grade, "t": fmt.Sprintf("%s第%d个留言", run.grade, i)}}
+		body := object{"answers": object{"s": run.grade, "t": fmt.Sprintf("%s第%d个留言，楼道有煤气味", run.grade, i)}}
 		for further, id := range w.surveys {
 			w.Put(w.phones[run.homes[i]+4*further], "/api/v1/surveys/"+id+"/response", body).Want(200)
 		}
@@ -173,6 +176,7 @@ func (w *sweeper) answer(run swapRun, from, to int) {
 func (w *sweeper) sweep(stage string) {
 	apitest.Check(w.t, w.Surveys.Deliver(w.t.Context()))
 	apitest.Check(w.t, w.Surveys.RefreshFigures(w.t.Context()))
+	apitest.Check(w.t, w.Surveys.RaiseAnonymousDangers(w.t.Context()))
 	routes := w.API.Routes()
 	slices.SortFunc(routes, func(a, b api.Route) int { return strings.Compare(a.Path, b.Path) })
 	for _, route := range routes {

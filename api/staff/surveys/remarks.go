@@ -44,12 +44,19 @@ type decidedRemark struct {
 	CaseID string `json:"complaint_id,omitempty" doc:"the id of the case that was filed from the remark"`
 }
 
+// noHome stands in a path for the home of an anonymous survey's remark.
+const noHome = "-"
+
 func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *struct {
-	ResponsePath
-	Body surveys.RemarkDecision
+	api.IDPath
+	PropertyID string `path:"property_id" doc:"the id of the home; in an anonymous survey a hyphen (-), and digest is then required"`
+	Body       surveys.RemarkDecision
 }) (*api.Body[decidedRemark], error) {
 	caller := api.Caller(ctx)
-	if _, err := h.Surveys.FindHome(ctx, caller, survey, in.PropertyID); err != nil {
+	home := in.PropertyID
+	if survey.Anonymous && home == noHome {
+		home = ""
+	} else if _, err := h.Surveys.FindHome(ctx, caller, survey, home); err != nil {
 		return nil, err
 	}
 	file := func(tx *gorm.DB, r surveys.Remark) (string, error) {
@@ -58,6 +65,6 @@ func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *s
 			WrittenAt: r.AnsweredAt, AuthorID: r.AuthorID, IsOwnersPaper: r.IsOwnersPaper, NoDanger: r.NoDanger,
 		})
 	}
-	id, err := h.Surveys.DecideRemark(ctx, caller, survey, in.PropertyID, in.Body, file)
+	id, err := h.Surveys.DecideRemark(ctx, caller, survey, home, in.Body, file)
 	return api.Answer(decidedRemark{CaseID: id}), err
 }

@@ -10,7 +10,8 @@ import { takeStep } from './steps.mjs'
 const street = await office()
 const estate = await makeEstate(street, '险情')
 const at = deskOf('street', 'community')
-const file = (text, place) => call(street, 'POST', '/complaints', { text, place, channel: 'call', estate_id: estate.id })
+const file = (text, place) =>
+  call(street, 'POST', '/complaints', { text, place, channel: 'call', estate_id: estate.id })
 const firstInMenu = (page) => page.locator('.menu-dangers a').first()
 
 test('a new danger shows within 30 seconds, before the older ones, and moves nothing on the page', async () => {

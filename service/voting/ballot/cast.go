@@ -154,6 +154,7 @@ func (s *Service) castOne(tx *gorm.DB, r castRequest) (none savedCast, err error
 	if r.yieldsToStanding(standing, ledger) {
 		return none, ErrOwnerHasAnswered
 	}
+	r.Form.AuthorID = r.residentID
 	formID, err := s.saveAnswers(tx, row, r.Choice, r.Form)
 	if err != nil {
 		return none, err

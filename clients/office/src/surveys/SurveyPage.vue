@@ -3,15 +3,17 @@ import { computed, ref, watch } from 'vue'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
+import { session } from '../api/session'
 import { useEstateOf } from '../notices/audience'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import { onAskedForm } from '../way/errand'
 import { CODES, count, day } from '../words'
-import { isWide, takesPapers } from './survey'
+import { hasResult, isWide, takesPapers } from './survey'
 import SurveyActions from './SurveyActions.vue'
 import SurveyFigures from './SurveyFigures.vue'
 import SurveyMatters from './SurveyMatters.vue'
+import SurveyRemarks from './SurveyRemarks.vue'
 import SurveySteps from './SurveySteps.vue'
 
 // The page of a survey. In one of the street, a community types papers but reads no results.
@@ -51,6 +53,11 @@ watch(
   },
 )
 const results = computed(() => page.data.value?.results)
+const listsDangers = computed((): boolean => {
+  if (!survey.value || !results.value || !session.member!.rights.includes('surveys.export')) return false
+  const { anonymous, motion_id, status } = survey.value
+  return anonymous ? hasResult(survey.value) : !!motion_id && status !== 'draft'
+})
 const estateId = useEstateOf(() => survey.value?.audience)
 </script>
 
@@ -95,6 +102,7 @@ const estateId = useEstateOf(() => survey.value?.audience)
       <p v-for="warning in survey.warnings" :key="warning.code" class="card note amber" role="alert">
         {{ warning.message }}
       </p>
+      <SurveyRemarks v-if="listsDangers" class="dangers" :survey="survey" />
       <SurveyMatters :survey="survey" @changed="page.refresh" />
       <SurveySteps
         v-if="survey.status !== 'draft' && !survey.motion_id"
@@ -112,6 +120,7 @@ const estateId = useEstateOf(() => survey.value?.audience)
 </template>
 
 <style scoped>
+.dangers,
 .note[role='alert'] {
   margin-bottom: 14px;
 }

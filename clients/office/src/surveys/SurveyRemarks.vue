@@ -13,9 +13,10 @@ import { count } from '../words'
 import { nameDoor, unitOf, type Survey } from './survey'
 
 // Step 3: who is dissatisfied or wrote something. Loading is logged, so mount it only in sight.
+// Of a poll's questionnaire and of an anonymous survey it lists only dangers, and shows nothing if there is none.
 const props = defineProps<{ survey: Survey }>()
 const SIZE = 20
-const { id, questions } = props.survey
+const { id, questions, anonymous, by_door: isByDoor } = props.survey
 const page = ref(1)
 const { data, failed, refresh } = useQuery(() => {
   const params = { path: { id }, query: { page: page.value, page_size: SIZE } }
@@ -26,17 +27,23 @@ const graded = computed(() => data.value?.graded && questions.find((q) => q.code
 const title = computed((): string => {
   if (!data.value) return '看结果'
   const { total, dissatisfied } = data.value
+  if (!isByDoor) return '可能有险情的留言'
   const say = (n: number): string => `${count(n)} ${unitOf(props.survey)}`
   if (!total) return graded.value ? '没有不满意的，也没有人留话' : '没有人留话'
   if (!dissatisfied) return say(total) + '留了话'
   return say(dissatisfied) + '不满意' + (total > dissatisfied ? `，另有 ${say(total - dissatisfied)}留了话` : '')
 })
 
+const isShown = computed(() => isByDoor || !!failed.value || !!data.value?.total || !!data.value?.erased_dangers)
+const firstStep = anonymous
+  ? '这是匿名问卷，没有门牌，请今天派人去看'
+  : '可能有险情的，请现在就联系这户（点门牌查电话）'
+
 const mayRuleOut = session.member!.rights.includes('complaints.conduct')
 
 // The digest makes the server refuse words that have changed since they were shown; the list then shows the new ones.
 const decide = useAction(async ({ property_id, digest }: Schema['SurveysRemark'], outcome: 'case' | 'no_danger') => {
-  const request = { params: { path: { id, property_id } }, body: { outcome, digest } }
+  const request = { params: { path: { id, property_id: property_id || '-' } }, body: { outcome, digest } }
   try {
     await want(api.POST('/api/v1/staff/surveys/{id}/remarks/{property_id}', request))
   } finally {
@@ -65,27 +72,39 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
 </script>
 
 <template>
-  <StepCard class="remarks" :number="3" :title="title" :detail="data?.total ? '要办的事，请转为反映。' : ''" is-opened>
+  <StepCard
+    v-if="isShown"
+    class="remarks"
+    :number="isByDoor ? 3 : undefined"
+    :title="title"
+    :detail="data?.total ? '要办的事，请转为反映。' : ''"
+    is-opened
+  >
     <template #aside
       ><small class="soft"><LineIcon name="eye" /> 查看会留下记录</small></template
     >
     <LoadState :data="data" :failed="failed" @again="refresh">
-      <p v-for="home in data!.erased_dangers" :key="home.property_id" class="told" role="alert">
-        {{ nameDoor(survey, home) }}
-        留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，确有险情的另行登记投诉。
+      <p v-for="home in data!.erased_dangers" :key="home.digest" class="told" role="alert">
+        <template v-if="anonymous"
+          >有一条留言曾被认作险情，现在已不在这里。请在下面的留言里查明，确有险情的另行登记投诉。</template
+        >
+        <template v-else>
+          {{ nameDoor(survey, home) }}
+          留过可能有险情的话，原话已随回答更改、撤回或不予计入而删除。请今天联系这户问明，确有险情的另行登记投诉。
+        </template>
         <button v-if="mayRuleOut" :disabled="decide.busy.value" @click="decideOnce($event, home, 'no_danger')">
           已问明，不再提醒
         </button>
         <template v-else>问明后请告诉街道，由街道结束这条待办。</template>
       </p>
       <p v-if="data!.items.some((remark) => remark.task)" class="told">
-        可能有险情的，请现在就联系这户（点门牌查电话）。转为反映，或者街道确认不是险情以后，今日待办才不再提醒。
+        {{ firstStep }}。转为反映，或者街道确认不是险情以后，今日待办才不再提醒。
       </p>
       <ActionNote :refused="decide.refused.value" />
       <table v-if="data!.total" class="t tight">
         <thead>
           <tr>
-            <th>门牌</th>
+            <th>{{ anonymous ? '问卷范围' : '门牌' }}</th>
             <th v-if="graded">{{ graded.overall ? '对改造总体' : graded.label }}</th>
             <th>原话</th>
             <td />
@@ -94,7 +113,8 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
         <tbody>
           <tr v-for="(remark, i) in data!.items" :key="i">
             <td>
-              <RouterLink :to="'/homes/' + remark.property_id">
+              <template v-if="anonymous">{{ remark.estate }}</template>
+              <RouterLink v-else :to="'/homes/' + remark.property_id">
                 <b>{{ nameDoor(survey, remark) }}</b>
               </RouterLink>
             </td>

@@ -32,6 +32,7 @@ import ShareButton from '../../platform/ShareButton.vue'
 import { onPageLoad } from '../../platform/params'
 import { large } from '../../platform/screen'
 import { shareCard } from '../../platform/share'
+import EmergencyNumbers from '../../report/EmergencyNumbers.vue'
 import { forgetBallotDraft, keepBallotDraft, keepMarks, readBallotDraft, readMarks } from '../../use/draft'
 import { useOtherHomes } from '../../use/otherhomes'
 import { useQuery } from '../../use/query'
@@ -46,6 +47,8 @@ import {
 } from '../../words/motion'
 import { phrases, shortTitle, splitClauses } from '../../words/plain'
 import OtherHomes from '../bind/OtherHomes.vue'
+import { useRemark } from '../survey/remark'
+import RemarkDanger from '../survey/RemarkDanger.vue'
 
 const id = ref('')
 const voter = ref<string>()
@@ -82,6 +85,9 @@ const shows = computed(() => {
   if (!isYesOrNo(motion.value)) return 'steps'
   return form.value.length ? 'form' : 'question'
 })
+const remark = useRemark()
+const { danger } = remark
+const isFinished = ref(false) // she has tapped 交上去 on the form
 const offer = useOtherHomes()
 watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // nothing stands before the ballot
 const words = computed(() => choices.flatMap((c) => [c.label, isScheme.value ? '' : (c.note ?? '')]).filter(Boolean))
@@ -121,12 +127,13 @@ function choose(choice: Choice) {
 function handIn(body: ReturnType<typeof ballotOf> & { options?: string[] }, said = choiceWord(body.choice)) {
   if (running.value) return
   const words = `您选的“${said}”`
+  const mayAsk = !danger.value && !remark.isUnread.value // WeChat's panel would cover the emergency numbers.
   if (requestId.value) {
-    askForNews('answer')
+    if (mayAsk) askForNews('answer')
     const path = { id: requestId.value }
     return submit(words, 'motion/detail', 'put', '/api/v1/me/bindings/{id}/answer', { path, body: { ...body, motion_id: id.value } })
   }
-  askForNews('ballot')
+  if (mayAsk) askForNews('ballot')
   const path = { id: id.value, voter_id: ballot.value!.voter_id }
   return submit(words, 'motion/detail', 'put', '/api/v1/motions/{id}/ballots/{voter_id}', { path, body })
 }
@@ -159,13 +166,25 @@ function listFacts(vote: Motion): string[] {
   return [...about, sayDoorList(vote), large.value ? deadline.value : '', foot]
 }
 
+const noteRemark = (answers: Answers) =>
+  remark.note(form.value, answers, request.value?.property_id ?? ballot.value?.properties[0]?.id)
+
+function finish(answers: Answers, ticked: string[]) {
+  isFinished.value = true
+  noteRemark(answers)
+  handIn(ballotOf(answers, ticked))
+}
+
 function keep(answers: Answers, ticked: string[]) {
+  isFinished.value = false
+  noteRemark(answers)
   keepBallotDraft(name(), { answers, ticked })
   learnNews()
 }
 
 async function counted(sent: unknown) {
   forgetBallotDraft(name())
+  remark.read() // once more, if the connection was down
   if (requestId.value) waiting.noteSent(sent)
   else await refresh()
   changing.value = false
@@ -183,8 +202,16 @@ function goOn() {
 }
 </script>
 <template>
+  <RemarkDanger
+    v-if="motion && danger && isFinished && !running && !refused"
+    title="意愿征询"
+    :danger="danger"
+    :status="held ? '还没有交上去' : '征询表交好了'"
+    @report="remark.openReport"
+    @dismiss="remark.forget"
+  />
   <Screen
-    v-if="motion && ballot && shows === 'question'"
+    v-else-if="motion && ballot && shows === 'question'"
     title="投票"
     :who="helps || !ballot.area_m2 || isPoll(motion) || isScheme ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
@@ -263,10 +290,13 @@ function goOn() {
     :running="running"
     :refused="refused"
     @keep="keep"
-    @finish="(answers: Answers, ticked: string[]) => handIn(ballotOf(answers, ticked))"
+    @finish="finish"
   >
     <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">看全文 ›</button>
     <LiftSite v-for="lift in ballot.lift_plans" :key="lift.plan_id" :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
+    <template #warning>
+      <EmergencyNumbers v-if="danger" :kind="danger.kind" :numbers="danger.numbers" :estate="danger.estate" />
+    </template>
   </Questions>
   <NotHandedIn
     v-else-if="motion && ballot && held"
@@ -277,7 +307,9 @@ function goOn() {
     :paper="endMoment(motion.closes_at) + '截止'"
     :waits="!!request"
     @again="again"
-  />
+  >
+    <EmergencyNumbers v-if="remark.isUnread.value" />
+  </NotHandedIn>
   <Screen
     v-else-if="motion && ballot && shows === 'dispute'"
     title="投票"

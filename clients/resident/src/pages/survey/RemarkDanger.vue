@@ -10,12 +10,12 @@ const props = defineProps<{
   title: string
   danger: { kind: Danger; numbers: Schema['NumberBody'][]; estate?: string }
   status: string // of the survey
-  anonymous: boolean
+  anonymous?: boolean
 }>()
 const emit = defineEmits<{ report: []; dismiss: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
-const why = '您写的事可能有危险，问卷不一定马上有人看。'
+const why = '您写的事可能有危险，' + (props.anonymous ? '匿名问卷截止前没有人看。' : '问卷不一定马上有人看。')
 const advice = computed(() => adviceFor(props.danger.kind))
 </script>
 <template>
@@ -25,7 +25,7 @@ const advice = computed(() => adviceFor(props.danger.kind))
     <EmergencyNumbers :kind="danger.kind" :numbers="danger.numbers" :estate="danger.estate" headless />
     <button class="more" @click="emit('dismiss')">没有危险，不用反映 ›</button>
     <template #foot>
-      <view v-if="anonymous" class="say">反映不匿名，能看出这句话是您写的</view>
+      <view v-if="anonymous" class="say">反映不匿名，问卷里的话不带过去</view>
       <button class="do" @click="emit('report')">把这件事反映给社区</button>
     </template>
   </Screen>

@@ -140,7 +140,7 @@ function finish(answers: Answers, ticked: string[]) {
     :danger="danger"
     :status="held ? '问卷还没有交上去' : '问卷交好了'"
     :anonymous="survey.anonymous"
-    @report="remark.openReport"
+    @report="survey.anonymous ? remark.openBlankReport() : remark.openReport()"
     @dismiss="remark.forget"
   />
   <NotHandedIn v-else-if="survey && held" :title="title" :who="survey.title" :words="held.words" :no-network="noNetwork" @again="write.again">

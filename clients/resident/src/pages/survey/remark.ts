@@ -42,5 +42,12 @@ export function useRemark() {
     go('report/check')
     forget()
   }
-  return { isUnread, danger, note, read, forget, openReport }
+
+  /** openBlankReport copies no words. In a report under her name they would show which anonymous answer is hers. */
+  function openBlankReport(): void {
+    if (!findWaiting('report')) report.at = place.value
+    go('report/say')
+    forget()
+  }
+  return { isUnread, danger, note, read, forget, openReport, openBlankReport }
 }
