@@ -55,8 +55,8 @@ test('the community returns a case, and is told why another is not for it to ans
   await takeStep(await openCase('street', wall), '直接答复', { '答复，': '街道补好了' })
   await page.getByText('鼓场街道办事处：答复').waitFor()
 
-  const barred = await openCase('community', await report('窗口总是没有人', { about_community: true }))
-  await barred.getByText('对社区的意见，社区不能直接答复').waitFor()
+  const barred = await openCase('community', await report('楼道里有煤气味'))
+  await barred.getByText('这是险情，社区不能直接答复').waitFor()
   assert.deepEqual(await greenButtons(barred), [])
   await inspect(barred, 'answer-barred')
 })
