@@ -107,7 +107,7 @@ func (s *Service) addStaffActions(db *gorm.DB, caller model.Caller, o *CaseView,
 
 // addForStreet adds the outward texts and, in a danger, the reporters' homes to a case and to those merged into it.
 func (s *Service) addForStreet(db *gorm.DB, caller model.Caller, o *CaseView, handled *model.Complaint) (err error) {
-	if err := s.addOutward(db, o); err != nil {
+	if err := s.addOutward(db, o, handled); err != nil {
 		return err
 	}
 	if o.ReporterHomes, err = s.listReporterHomes(db, caller, &o.Complaint, handled); err != nil {

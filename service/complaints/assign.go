@@ -127,6 +127,14 @@ func (d *runningStep) insertHandlers(helpers []string) error {
 	return store.Create(d.tx, "assign case "+c.ID, &parts)
 }
 
+// clearAssignment removes the dates of a case's assignment, before it is assigned anew.
+func clearAssignment(c *model.Complaint) {
+	c.AssignedAt = nil
+	c.ContactDueAt = nil
+	c.ReturnDueAt = nil
+	c.Extended = c.ExtensionDays > 0 // A pending extension request lapses.
+}
+
 func (d *runningStep) deleteHandlers() error {
 	return store.Exec(d.tx, "end the parts of case "+d.c.ID, "DELETE FROM complaint_handlers WHERE complaint_id = ?",
 		d.c.ID)

@@ -19,7 +19,7 @@ const ownCommunity = "community"
 
 // isLedByCommunity reports whether the street has assigned a case to its community office (社区) instead of a department.
 func isLedByCommunity(c *model.Complaint) bool {
-	return c.Status.IsAssigned() && c.DepartmentCode == model.CommunityHandler(c.AreaCode)
+	return c.Status.IsAssigned() && hasCommunityAsLead(c)
 }
 
 // nameHandler returns the display name of a case's handler: a department, or the community that leads the case.
@@ -67,8 +67,13 @@ const aboutCommunityWords = "居民反映的是对社区的意见"
 // isAboutCommunity reports whether a case, or one that is merged into it, is a complaint against the community office
 // (社区).
 func isAboutCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
+	return holdsForAny(db, c, func(one model.Complaint) bool { return one.AboutCommunity })
+}
+
+// holdsForAny reports whether a test holds for a case, or for one that is merged into it.
+func holdsForAny(db *gorm.DB, c *model.Complaint, test func(model.Complaint) bool) (bool, error) {
 	merged, err := listAllMerged(db, c.ID)
-	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.AboutCommunity }), err
+	return slices.ContainsFunc(append(merged, *c), test), err
 }
 
 func (d *runningStep) giveToCommunity() error {
@@ -91,7 +96,7 @@ func (d *runningStep) checkCommunityStep() error {
 		return checkKnowsReporter(d.caller, d.c)
 	}
 	isHandling := d.caller.Role == model.RoleCommunity && rightOf[d.act.Step] == model.HandleCases
-	if isHandling && d.c.DepartmentCode != model.CommunityHandler(d.c.AreaCode) {
+	if isHandling && !hasCommunityAsLead(d.c) {
 		return fault.ErrForbidden
 	}
 	return nil

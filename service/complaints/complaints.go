@@ -170,7 +170,8 @@ func (s *Service) fileCase(ctx context.Context, tx *gorm.DB, caller model.Caller
 	setDeadlines(c, cal)
 	c.FirstDueAt = c.DueAt
 	c.FiledDanger = c.Danger
-	c.DangerShowsDoor = c.Danger != model.NoDanger
+	isMarkedByCommunity := caller.Role == model.RoleCommunity && readDanger(f.Words, now) == model.NoDanger
+	c.DangerShowsDoor = c.Danger != model.NoDanger && !isMarkedByCommunity
 	holdReport(c, f.Words)
 	if isUrgent(c) {
 		c.DangerAsked = caller.Kind == model.ResidentSession

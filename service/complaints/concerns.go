@@ -52,7 +52,7 @@ func ListConcerns(db *gorm.DB, planIDs []string) ([]model.LiftConcern, error) {
 func newConcern(c, handled *model.Complaint) model.LiftConcern {
 	hasAnswer := handled.AnsweredAt != nil && !handled.AnsweredAt.Before(c.FiledAt)
 	isWithDepartment := handled.Status.IsAssigned() && !model.IsCommunityHandler(handled.DepartmentCode)
-	isKept := handled.Secret && !isGivenToCommunity(handled)
+	isKept := handled.Secret && !isLedByCommunity(handled)
 	hasDanger := handled.Danger != model.NoDanger || handled.SuspectedDanger != model.NoDanger
 	return model.LiftConcern{
 		CaseID: c.ID, PlanID: c.LiftPlanID, ResidentID: c.ResidentID, HandledAs: handled.ID, DueAt: handled.DueAt,
@@ -64,7 +64,7 @@ func newConcern(c, handled *model.Complaint) model.LiftConcern {
 }
 
 // RevealConcern returns an owner's objection to a lift plan (有意见) as the caller may read it: the text, with phone and
-// ID numbers masked, and the label of the owner's home.
+// ID numbers masked, and the label of the owner's home. Both are empty if the case is kept from the caller.
 func (s *Service) RevealConcern(ctx context.Context, caller model.Caller,
 	concern model.LiftConcern) (text, home string, _ error) {
 	db := s.DB.Read(ctx)
@@ -72,8 +72,8 @@ func (s *Service) RevealConcern(ctx context.Context, caller model.Caller,
 	if err != nil {
 		return "", "", err
 	}
-	if left, err := dropKept(db, caller, []model.Complaint{*c}); err != nil || len(left) == 0 {
-		return "保密件，由街道办理", "", err
+	if isKept, err := isKeptFrom(db, caller, c); err != nil || isKept {
+		return "", "", err
 	}
 	m, err := s.readMatter(db, c, audienceOf(caller, c))
 	return redactReporter(m.words, redaction{}), m.place, err

@@ -268,6 +268,9 @@ func (s *Service) ClearDanger(ctx context.Context, caller model.Caller, id, reas
 		if err := d.clearUnchecked(); err != nil {
 			return err
 		}
+		if err := d.hideMergedDoors(); err != nil {
+			return err
+		}
 		was := DangerWords[c.Danger]
 		holdMissedDeadline(c, d.at)
 		clearDanger(c)

@@ -35,6 +35,18 @@ func (d *runningStep) mayShowDoor() bool {
 	}
 }
 
+// hideMergedDoors runs when the street clears the danger of a case. Help no longer needs the doors of the cases that
+// are merged into it.
+func (d *runningStep) hideMergedDoors() error {
+	merged, err := listAllMerged(d.tx, d.c.ID)
+	if err != nil || len(merged) == 0 {
+		return err
+	}
+	ids := slicex.Map(merged, func(c model.Complaint) string { return c.ID })
+	const hide = "UPDATE complaints SET danger_shows_door = ? WHERE id IN ?"
+	return store.Exec(d.tx, "hide the doors of the cases merged into "+d.c.ID, hide, false, ids)
+}
+
 // listReporterHomes returns, for the street, where the reporter of an open danger lives. She may have written 我家 and no
 // door. handled is the case itself, or the one into which it is merged.
 func (s *Service) listReporterHomes(db *gorm.DB, caller model.Caller, c, handled *model.Complaint) ([]string, error) {

@@ -161,6 +161,9 @@ const handledBy = "c.id IN (SELECT complaint_id FROM complaint_handlers WHERE de
 // handlersStates are the states in which a case waits only for its assigned handler.
 var handlersStates = []complaint.State{complaint.Assigned, complaint.Taken, complaint.InProgress}
 
+// callBackStates are the states in which a case waits for its call-back (回访).
+var callBackStates = []complaint.State{complaint.Rated, complaint.NotRated}
+
 const ledByCommunity = "REPLACE(c.department_code, '" + model.CommunityPrefix + "', '') = c.area_code"
 
 // matchCommunityWork restricts the query to a community's own work: the ordinary new cases, which it can answer
@@ -168,11 +171,10 @@ const ledByCommunity = "REPLACE(c.department_code, '" + model.CommunityPrefix + 
 // result (回访).
 func (q *caseQuery) matchCommunityWork() {
 	unassigned := []complaint.State{complaint.Submitted, complaint.Accepted}
-	over := []complaint.State{complaint.Rated, complaint.NotRated}
-	q.where("c.status IN ?", slices.Concat(unassigned, handlersStates, over))
+	q.where("c.status IN ?", slices.Concat(unassigned, handlersStates, callBackStates))
 	q.where("(c.status NOT IN ? OR "+isOrdinary+")", unassigned)
 	q.where("(c.status NOT IN ? OR "+ledByCommunity+")", handlersStates)
-	q.where("(c.status NOT IN ? OR c.secret = 0)", over)
+	q.where("(c.status NOT IN ? OR c.secret = 0)", callBackStates)
 }
 
 // matchMergeable narrows a query for open cases to those that the caller may merge (并案). It is the SQL counterpart of
@@ -202,10 +204,15 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 	}
 	if work == WorkHeld {
 		q.index = "complaints_held"
-		q.where("c.held_since IS NOT NULL AND ?", caller.Role == model.RoleStreet)
+		q.where("? AND "+hasWordsToPassOn, caller.Role == model.RoleStreet, openStates(), openStates())
 		return
 	}
-	q.where("c.status IN ?", openStates())
+	states := openStates()
+	if work == WorkMine && caller.Role == model.RoleStreet { // It calls secret reporters back.
+		states = slices.Concat(states, callBackStates)
+		q.where("(c.status NOT IN ? OR c.secret = 1)", callBackStates)
+	}
+	q.where("c.status IN ?", states)
 	switch work {
 	case WorkMine:
 		if caller.Role == model.RoleDepartment {

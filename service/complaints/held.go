@@ -25,6 +25,11 @@ const stepOutward vault.Field = "complaint_step.outward_text"
 // heldText is what everybody but the street reads in place of held words.
 const heldText = "（保密件，这段话街道还没有转交）"
 
+// hasWordsToPassOn is the SQL condition that the street has held words of case c to pass on. The task rests while
+// nobody works on the case. Both parameters are the open states.
+const hasWordsToPassOn = `c.held_since IS NOT NULL AND (c.status IN ? OR EXISTS (SELECT 1 FROM complaints h
+WHERE h.id = c.merged_into AND (h.status IN ? OR h.status = 'merged')))`
+
 // holdWords holds the text of the current step if a secret reporter wrote it. That is a task for the street, unless the
 // text only comes with a rating.
 func (d *runningStep) holdWords() {
@@ -34,8 +39,7 @@ func (d *runningStep) holdWords() {
 	}
 	isWritten := hasOwnWords(d.act.Words) && d.act.Words != notDoneText
 	d.step.Held = isWritten && !d.goesOnAtOnce
-	hasHeld := d.step.Held || isReportHeld(d.c)
-	if hasHeld && d.c.HeldSince == nil && d.act.Step != complaint.Rate {
+	if d.step.Held && d.c.HeldSince == nil && d.act.Step != complaint.Rate {
 		d.c.HeldSince = &d.at
 	}
 }
@@ -147,26 +151,6 @@ func (d *runningStep) passOnReport() error {
 		c.HeldSince = nil
 	}
 	return err
-}
-
-// endHeldTasks runs when the street itself closes a case: nobody needs the held words of its reporters any more. They
-// stay held. The caller must store the case.
-func (d *runningStep) endHeldTasks() error {
-	d.c.HeldSince = nil
-	merged, err := listAllMerged(d.tx, d.c.ID)
-	if err != nil {
-		return err
-	}
-	for _, c := range merged {
-		if c.HeldSince == nil {
-			continue
-		}
-		const end = "UPDATE complaints SET held_since = NULL WHERE id = ?"
-		if err := store.Exec(d.tx, "end the task of case "+c.ID, end, c.ID); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // notifyOfHeld tells the street that words of the secret case c wait to be passed on.

@@ -235,8 +235,10 @@ func (t *ticketImport) fileTicket(ctx context.Context, f Filing, r row,
 		case out.same == nil && !closed:
 			// A ticket that comes back with nothing about confidentiality may be from the same caller.
 			filing := f // a copy, because the transaction may be retried
-			filing.Secret = f.Secret || len(cases) > 0 && cases[len(cases)-1].Secret &&
-				!r.HasValue(anonymousColumn, publicColumn)
+			if len(cases) > 0 && !r.HasValue(anonymousColumn, publicColumn) {
+				filing.Secret = f.Secret || cases[len(cases)-1].Secret
+				filing.AboutCommunity = f.AboutCommunity || cases[len(cases)-1].AboutCommunity
+			}
 			out.filed, err = t.insertTicket(ctx, tx, filing, taken)
 		}
 		if err == nil && out.same != nil && f.NoCalls && t.caller.Covers(out.same.AreaCode) {

@@ -21,8 +21,10 @@ func (d *runningStep) joinWithReport(f Filing) (*Filed, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case same != nil && f.Secret:
-		return nil, d.makeSecret(d.tx, same)
+	case same != nil && addsSecrecy(f, same):
+		own := &runningStep{Service: d.Service, ctx: d.ctx, tx: d.tx, caller: d.caller, c: same, at: d.at,
+			chain: mergeChain{same, host}}
+		return nil, own.markSecret(f.AboutCommunity, "")
 	case same != nil:
 		return nil, nil
 	}

@@ -105,13 +105,17 @@ const (
 
 // communityPart is the SQL sort key of a community's work list: first the cases assigned to it, then those that the
 // street office has yet to assign, then call-backs (回访).
-const communityPart = `CASE WHEN c.status IN ('rated', 'not_rated') THEN 2
+const communityPart = "CASE WHEN " + isCallBack + ` THEN 2
 WHEN c.status IN ('submitted', 'accepted') THEN 1 ELSE 0 END`
+
+const isCallBack = "c.status IN ('rated', 'not_rated')"
 
 func (f Filter) chooseOrder(caller model.Caller) (order, reversed string) {
 	switch {
 	case f.Work == WorkMine && caller.Role == model.RoleCommunity:
 		return communityPart + ", " + dangerFirst, communityPart + " DESC, " + dangerLast
+	case f.Work == WorkMine && caller.Role == model.RoleStreet:
+		return isCallBack + ", " + dangerFirst, isCallBack + " DESC, " + dangerLast
 	case f.Work == WorkUnchecked:
 		return "c.unchecked_since, c.id", "c.unchecked_since DESC, c.id DESC"
 	case f.Work == WorkUntold:

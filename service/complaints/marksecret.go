@@ -21,7 +21,7 @@ func (d *runningStep) markSecret(isAboutCommunity bool, words string) error {
 	if c.Secret && !addsCommunity {
 		return nil
 	}
-	if err := d.makeSecret(d.tx, c); err != nil {
+	if err := d.makeChainSecret(); err != nil {
 		return err
 	}
 	detail := ""
@@ -42,6 +42,32 @@ func (d *runningStep) markSecret(isAboutCommunity bool, words string) error {
 	return d.saveStep()
 }
 
+// makeChainSecret makes the current case secret. One that it is merged into may turn secret with it, if one was split
+// from the other, so their rows are read again.
+func (d *runningStep) makeChainSecret() error {
+	if d.c.Secret {
+		return nil
+	}
+	if err := d.makeSecret(d.tx, d.c); err != nil {
+		return err
+	}
+	for _, host := range d.chain {
+		if host.Secret {
+			continue
+		}
+		stored, err := readCase(d.tx, host.ID)
+		if err != nil {
+			return err
+		}
+		if stored.Secret {
+			setSecret(host)
+			host.OutwardText = stored.OutwardText
+			host.OutwardPlace = stored.OutwardPlace
+		}
+	}
+	return nil
+}
+
 // takeFromCommunity returns an open case to the street if the community leads it although it is about the community.
 // The case awaits its assignment again, and keeps its deadline.
 func (d *runningStep) takeFromCommunity(c *model.Complaint) error {
@@ -59,11 +85,8 @@ func (d *runningStep) takeFromCommunity(c *model.Complaint) error {
 		return err
 	}
 	c.Status = complaint.Accepted
-	c.AssignedAt = nil
-	c.ContactDueAt = nil
-	c.ReturnDueAt = nil
-	c.Extended = c.ExtensionDays > 0 // A pending extension request lapses.
-	setLead(c, taken.r.departments[model.StreetDepartment])
+	clearAssignment(c)
+	setLead(c, taken.r.departments[model.StreetDepartment]) // in case its category is retired
 	if err := taken.releaseDirectAnswer(); err != nil {
 		return err
 	}

@@ -174,13 +174,15 @@ func (d *runningStep) findMergeTarget() (*model.Complaint, error) {
 	}
 	var other model.Complaint
 	err := d.tx.Raw("SELECT * FROM complaints WHERE "+target, d.act.Into, d.act.Into).Take(&other).Error
+	if err == nil {
+		err = checkNotKept(d.tx, d.caller, &other)
+	}
 	switch {
-	case errors.Is(err, gorm.ErrRecordNotFound), err == nil && !d.caller.Covers(other.AreaCode):
+	case errors.Is(err, gorm.ErrRecordNotFound), errors.Is(err, fault.ErrNotFound),
+		err == nil && !d.caller.Covers(other.AreaCode):
 		return nil, fault.InvalidField("body.into", "没有这件诉求")
 	case err != nil:
 		return nil, fmt.Errorf("find the case to merge into: %w", err)
-	case other.Secret && d.caller.Role == model.RoleCommunity && !isGivenToCommunity(&other):
-		return nil, fault.InvalidField("body.into", "没有这件诉求")
 	case other.ID == d.c.ID, !other.Status.Open():
 		return nil, fault.InvalidField("body.into", "只能并入另一件正在办理的诉求")
 	case other.ResidentID != d.c.ResidentID && (isPrivate(&other) || isPrivate(d.c)):

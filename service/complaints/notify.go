@@ -250,20 +250,26 @@ func (s *Service) notifyOf(tx *gorm.DB, c *model.Complaint, to desks, notificati
 	if to&streetDesk != 0 {
 		codes = append(codes, model.StreetDepartment)
 	}
+	community := model.CommunityHandler(c.AreaCode)
 	if to&communityDesk != 0 {
-		isKept, err := isKeptFromCommunity(tx, c)
-		if err != nil {
-			return err
-		}
-		wasAlarmed := notification.Kind == dangerLiftedKind && !c.AboutCommunity
-		if isKept && !wasAlarmed {
-			to &^= communityDesk
-		}
+		codes = append(codes, community)
 	}
-	if to&communityDesk != 0 {
-		codes = append(codes, model.CommunityHandler(c.AreaCode))
+	isKept, err := isKeptFromCommunity(tx, c)
+	if err != nil {
+		return err
+	}
+	if isKept {
+		codes = slices.DeleteFunc(codes, func(code string) bool { return code == community })
 	}
 	notification.AboutType, notification.AboutID = "complaint", c.ID
+	wasAlarmed := notification.Kind == dangerLiftedKind && !c.AboutCommunity
+	if isKept && wasAlarmed {
+		callOff := notification
+		callOff.AboutType = "former_complaint" // The community can no longer open the case.
+		if err := messages.NotifyCommunity(tx, c.AreaCode, callOff, at); err != nil {
+			return err
+		}
+	}
 	return messages.NotifyDesks(tx, codes, c.AreaCode, notification, at)
 }
 

@@ -166,7 +166,7 @@ func (s *Service) readProposed(db *gorm.DB, c *model.Complaint, a audience) (mat
 }
 
 // addOutward shows the street the outward texts of an anonymous case.
-func (s *Service) addOutward(db *gorm.DB, o *CaseView) error {
+func (s *Service) addOutward(db *gorm.DB, o *CaseView, handled *model.Complaint) error {
 	c := &o.Complaint
 	if !c.Anonymous {
 		return nil
@@ -175,7 +175,8 @@ func (s *Service) addOutward(db *gorm.DB, o *CaseView) error {
 	if err != nil {
 		return err
 	}
-	o.Outward = &Outward{Text: m.text(), Place: m.place, IsHeld: isReportHeld(c), IsTask: c.HeldSince != nil}
+	o.Outward = &Outward{Text: m.text(), Place: m.place, IsHeld: isReportHeld(c)}
+	o.Outward.IsTask = c.HeldSince != nil && handled.Status.Open()
 	o.Outward.Additions, err = s.listOutwardAdditions(db, c)
 	return err
 }

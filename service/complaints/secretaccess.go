@@ -1,8 +1,6 @@
 package complaints
 
 import (
-	"slices"
-
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
@@ -13,28 +11,36 @@ import (
 // A secret case (保密) goes to the street first. Its community is then like a department: it opens the case once it leads
 // it, or in a danger, and reads the outward text. It never opens a case about itself.
 
-// isGivenToCommunity reports whether the community works on a case: it is the lead, or the case is a danger.
-func isGivenToCommunity(c *model.Complaint) bool {
-	isLead := c.DepartmentCode == model.CommunityHandler(c.AreaCode)
-	return !c.AboutCommunity && (isLead || c.Danger != model.NoDanger)
+func hasCommunityAsLead(c *model.Complaint) bool {
+	return c.DepartmentCode == model.CommunityHandler(c.AreaCode)
 }
 
-// isKeptFromCommunity reports whether the community of a case may not open it. A merged case is given with the case
-// into which it is merged.
+// isKeptFromCommunity reports whether the community of a case may not open it. A merged case is given to it with the
+// case that is handled for both.
 func isKeptFromCommunity(db *gorm.DB, c *model.Complaint) (bool, error) {
-	if !c.Secret || c.AboutCommunity {
+	if !c.Secret || c.AboutCommunity || hasCommunityAsLead(c) {
 		return c.AboutCommunity, nil
 	}
 	chain, err := loadChain(db, c, readCase)
-	return !slices.ContainsFunc(chain, isGivenToCommunity), err
+	if err != nil {
+		return false, err
+	}
+	handled := chain.handled()
+	isGiven := hasCommunityAsLead(handled) || handled.Danger != model.NoDanger
+	return handled.AboutCommunity || !isGiven, nil
 }
 
-// checkNotKept returns fault.ErrNotFound if the caller is community staff and may not open a secret case.
-func checkNotKept(db *gorm.DB, caller model.Caller, c *model.Complaint) error {
+// isKeptFrom reports whether the caller is community staff and may not open a secret case.
+func isKeptFrom(db *gorm.DB, caller model.Caller, c *model.Complaint) (bool, error) {
 	if caller.Role != model.RoleCommunity {
-		return nil
+		return false, nil
 	}
-	isKept, err := isKeptFromCommunity(db, c)
+	return isKeptFromCommunity(db, c)
+}
+
+// checkNotKept returns fault.ErrNotFound for a case that is kept from the caller.
+func checkNotKept(db *gorm.DB, caller model.Caller, c *model.Complaint) error {
+	isKept, err := isKeptFrom(db, caller, c)
 	if err == nil && isKept {
 		return fault.ErrNotFound
 	}
@@ -43,15 +49,12 @@ func checkNotKept(db *gorm.DB, caller model.Caller, c *model.Complaint) error {
 
 // keptFromCommunity selects the secret cases of an area, its parameter, that are in no list of their community.
 const keptFromCommunity = `SELECT c.id FROM complaints c WHERE c.secret = 1 AND c.area_code BETWEEN ?
-AND (c.about_community = 1 OR c.danger = '' AND NOT ` + ledByCommunity + ")"
+AND (c.about_community = 1 OR (c.danger = '' OR c.status = 'merged') AND NOT ` + ledByCommunity + ")"
 
-// dropKept returns those of some cases that the caller's role does not keep from the caller.
+// dropKept returns those of some cases that are not kept from the caller.
 func dropKept(db *gorm.DB, caller model.Caller, cases []model.Complaint) (left []model.Complaint, _ error) {
-	if caller.Role != model.RoleCommunity {
-		return cases, nil
-	}
 	for i := range cases {
-		isKept, err := isKeptFromCommunity(db, &cases[i])
+		isKept, err := isKeptFrom(db, caller, &cases[i])
 		if err != nil {
 			return nil, err
 		}
@@ -92,12 +95,6 @@ func checkKnowsReporter(caller model.Caller, c *model.Complaint) error {
 		return errStreetOnly
 	}
 	return nil
-}
-
-// hasSecret reports whether a case, or one that is merged into it, is secret.
-func hasSecret(db *gorm.DB, c *model.Complaint) (bool, error) {
-	merged, err := listAllMerged(db, c.ID)
-	return slices.ContainsFunc(append(merged, *c), func(one model.Complaint) bool { return one.Secret }), err
 }
 
 // dropSecretCalls takes the secret cases out of the call-back figures (回访率) of communities. The street rings their

@@ -245,11 +245,6 @@ func (d *runningStep) finishStep(to complaint.State) error {
 			return err
 		}
 	}
-	if isClosing && d.caller.Role == model.RoleStreet && d.author == "" {
-		if err := d.endHeldTasks(); err != nil {
-			return err
-		}
-	}
 	marked, err := d.setDangerOfStep()
 	if err != nil {
 		return err
@@ -421,8 +416,8 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 // concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
-	if isReportersText(c, d.act.Step, d.caller.ID) {
-		if err := d.followWish(d.tx, c, d.act.Words); err != nil {
+	if isReportersText(c, d.act.Step, d.caller.ID) && asksForSecrecy(d.act.Words) {
+		if err := d.makeChainSecret(); err != nil {
 			return err
 		}
 	}

@@ -170,8 +170,10 @@ func (f *stepFilter) read(step *model.ComplaintStep) (string, error) {
 		return text, err
 	}
 	isDenied := audienceOf(f.caller, f.c).isDenied(f.c)
+	isSecretSplit := step.Step == model.StepSplit && f.c.Secret
+	hasOutwardText := step.Step == model.StepSummarize || isSecretSplit // It is read as a case's report, if at all.
 	switch {
-	case step.Step == model.StepSummarize && isDenied: // The line is part of the outward text.
+	case isDenied && hasOutwardText:
 		return "", nil
 	case step.ActorKind != string(model.ResidentSession):
 		return f.staff.apply(text), nil

@@ -100,10 +100,7 @@ func (d *runningStep) enterStreet(street model.Area) error {
 	c.AreaCode = street.Code
 	c.EstateID = ""
 	c.Status = complaint.Submitted
-	c.AssignedAt = nil
-	c.ContactDueAt = nil
-	c.ReturnDueAt = nil
-	c.Extended = c.ExtensionDays > 0 // A pending extension request lapses.
+	clearAssignment(c)
 	if err := followArea(d.tx, c, nil); err != nil {
 		return err
 	}

@@ -119,7 +119,7 @@ func findRuleOutRefusal(db *gorm.DB, caller model.Caller, c *model.Complaint) (*
 	case model.RoleStreet:
 		return nil, nil
 	case model.RoleCommunity:
-		isSecret, err := hasSecret(db, c)
+		isSecret, err := holdsForAny(db, c, func(one model.Complaint) bool { return one.Secret })
 		if err != nil || !isSecret {
 			return nil, err
 		}

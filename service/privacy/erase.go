@@ -113,6 +113,9 @@ func (s *Service) CloseAccount(ctx context.Context, residentID string) error {
 		if err := s.Waiting.WithdrawAll(tx, residentID); err != nil {
 			return err
 		}
+		if err := complaints.FreezeOutwardTexts(tx, s.Vault, residentID); err != nil {
+			return err
+		}
 		for _, e := range erasedOnClosure {
 			if _, err := e.Erase(tx, e.where, map[string]any{"id": residentID}); err != nil {
 				return err

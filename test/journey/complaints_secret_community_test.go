@@ -39,6 +39,7 @@ func TestASecretCaseGoesToTheStreetFirst(t *testing.T) {
 		wantCase(d.Post(d.clerk, cases+id+"/reveal", reason), "phone", "19900000771")
 		d.rateAs(d.resident, id, 2).Want(200)
 		d.Get(community, staffAPI+"complaints?list=mine").Lacks(id)
+		d.Get(d.clerk, staffAPI+"complaints?list=mine").Has(id)
 		d.Post(community, cases+id+"/call-back", word()).Want(403)
 		d.Post(community, cases+id+"/tell", object{"reached": true}).Want(403)
 		d.answerDirectly(community, d.report("路灯不亮")).Want(200)
@@ -202,11 +203,50 @@ func TestASecretReportInANeighboursCaseWaitsForTheStreet(t *testing.T) {
 		d.Get(community, staffAPI+"complaints").Lacks("滑了一下")
 		d.Get(community, cases+id).Want(404)
 
-		// The task ends when the street closes the case itself.
+		// The task rests while the case is closed.
 		host = d.report("下水道又堵了", "category", drainCategory)
 		id = join("another neighbour")
 		d.answerDirectly(d.clerk, host).Want(200)
 		d.Get(d.clerk, staffAPI+"complaints?list=held").Lacks(id)
+		d.act(host, "withdraw-answer").Want(200)
+		d.Get(d.clerk, staffAPI+"complaints?list=held").Has(id)
+	})
+}
+
+func TestSecrecyOutlastsALiftedDangerASplitAndAClosedAccount(t *testing.T) {
+	t.Parallel()
+	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
+		water := d.Department("water", apitest.Street)
+		community := d.openCommunity()
+		give := func(id string) string {
+			d.act(id, "accept").Want(200)
+			d.act(id, "assign", "department", "water").Want(200)
+			return id
+		}
+		host := give(d.report("下水道堵了"))
+		body := object{"text": "我住301，厨房有煤气味", "secret": true}
+		merged := d.Post(d.joinAs("neighbour"), ownCasesPath+"/"+host+"/me-too", body).Want(200).Text("case", "id")
+		d.Get(community, cases+merged).Want(200).Has("我住301")
+		d.act(host, "lift-danger").Want(200)
+		d.Get(community, cases+merged).Want(404)
+		d.Get(water, cases+host).Has("我住××")
+
+		first := give(d.report("下水道堵了，窗口也没人", "secret", true))
+		d.act(first, "split", "text", "办证的窗口没人", "category", "other").Want(201)
+		d.Get(water, cases+first).Lacks("办证")
+
+		// Her wish reaches the case that she is merged into, if she was split from it.
+		whole := d.report("楼顶搭棚，下水道也堵了")
+		part := d.act(whole, "split", "text", "下水道堵了", "category", drainCategory).Want(201).Text("id")
+		d.act(part, "merge", "into", whole).Want(200)
+		d.addMessage(part, object{"text": "现在有煤气味，请保密"}).Want(201)
+		wantCase(d.read(whole), "secret", true)
+
+		signed := give(d.reportAs(d.joinAs("tenant"), "下水道堵了。钱试宝"))
+		tenant := d.column("SELECT resident_id FROM complaints WHERE id = ?", signed)[0]
+		d.exec("UPDATE bindings SET name = ? WHERE resident_id = ?", d.Vault.Encrypt("binding.name", "钱试宝"), tenant)
+		apitest.Check(t, d.Privacy.CloseAccount(t.Context(), tenant))
+		wantCase(d.Get(water, cases+signed), "text", "下水道堵了。××")
 	})
 }
 

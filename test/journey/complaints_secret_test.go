@@ -109,16 +109,17 @@ func TestOnlyHerWordsOrTheStreetBringOutHerDoorInADanger(t *testing.T) {
 		}
 		check()
 
+		d.act(byStreet, "lift-danger").Want(200)
+		d.Post(water, cases+byStreet+"/mark-danger", word()).Want(200)
+		wants[byStreet] = "3栋2单元××"
+		check()
+
 		// As release 0.8.0 stored them.
 		d.exec("UPDATE complaints SET danger_shows_door = FALSE")
 		migration, err := os.ReadFile("../../model/migration/1460_secret_cases.sql")
 		apitest.Check(t, err)
 		d.exec(string(migration[strings.LastIndex(string(migration), "UPDATE"):]))
 		check()
-
-		d.act(byStreet, "lift-danger").Want(200)
-		d.Post(water, cases+byStreet+"/mark-danger", word()).Want(200)
-		wantCase(d.Get(water, cases+byStreet), "place", "3栋2单元××", "hides_door", true)
 	})
 }
 

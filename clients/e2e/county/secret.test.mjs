@@ -117,10 +117,10 @@ test('the community gets a secret case from the street, and her later words once
   assert.doesNotMatch(await list.locator('main').innerText(), /纸箱/)
 
   const clerk = await openCase('street', filed)
-  await takeStep(clerk, '受理', { 分类: '环境' })
+  await takeStep(clerk, '受理', { 分类: '其他' })
   await takeStep(clerk, '派单', { 承办单位: '（交给社区）' })
   await her.tap('补充情况')
-  await her.page.getByRole('textbox').fill('白天找我儿子钱试宝')
+  await her.type('白天找我儿子钱试宝')
   await her.tap(/^交上去$/)
   await her.sees('一步一步')
   const community = await openCase('community', filed)

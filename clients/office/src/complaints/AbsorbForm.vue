@@ -69,11 +69,15 @@ const isFinished = computed(() => !merge.busy.value && results.value.length > 0 
         <label v-for="c in others" :key="c.id">
           <input v-model="ids" type="checkbox" :value="c.id" />
           {{ c.gist || c.category_label }}
+          <span v-if="c.secret" class="tag late">保密</span>
           <span class="soft">
             {{ c.building }} {{ day(c.filed_at) }} {{ CODES.complaint_status[c.status] }} {{ c.number }}
           </span>
         </label>
       </div>
+      <p v-if="ticked.some((c) => c.secret)">
+        保密件并入后，办理单位就能看到它的对外文字。还没有看过的，请先打开那一件，看一遍再并入。
+      </p>
       <label v-if="ticked.length">
         保留哪一件，其余并入它
         <select v-model="keptId">

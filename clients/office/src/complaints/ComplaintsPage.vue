@@ -44,10 +44,11 @@ watch(() => props.id, (id) => id && window.scrollTo(0, 0)) // The case begins be
 const cases = useQuery(() => want(api.GET('/api/v1/staff/complaints', { params: { query: { ...filter.value, page: page.value, page_size: SIZE } } })))
 const items = computed(() => cases.data.value?.items ?? [])
 
-/** Names the part of a community's own list to which a case belongs. The server sorts the list by these parts. */
+/** Names the part of an office's own list to which a case belongs. The server sorts the list by these parts. */
 function partOf(c?: Schema['CaseBody']): string {
-  if (!c || session.member?.role !== 'community' || list.value !== 'mine') return ''
+  if (!c || list.value !== 'mine') return ''
   if (!isOpen(c)) return '已答复，待回访'
+  if (session.member?.role !== 'community') return ''
   return isUnassigned(c) ? '街道尚未派单，社区可以直接答复' : '街道交给社区办理的'
 }
 const estateName = computed(() => items.value.find((c) => c.estate_id === estateId.value)?.estate ?? '所选小区')
