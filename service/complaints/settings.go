@@ -224,8 +224,8 @@ func (s *Service) Numbers(ctx context.Context, caller model.Caller) ([]model.Eme
 
 func numberKey(n model.EmergencyNumber) string { return string(n.Danger) + " " + n.Label }
 
-// shaftNumbers are the numbers for an open shaft, unless an administrator has set others. The police come first, because
-// they fence it off at any hour.
+// shaftNumbers are the numbers for an open shaft, unless an administrator has set others. The police come first,
+// because they fence it off at any hour.
 var shaftNumbers = []model.EmergencyNumber{
 	{Danger: model.ShaftDanger, Number: "110", Label: "报警", Sort: 1},
 	{Danger: model.ShaftDanger, Number: "119", Label: "下井救人", Sort: 2},

@@ -52,7 +52,8 @@ func TestAStoredOrLaterWishForNoCallsCounts(t *testing.T) {
 func TestAnOpenShaftIsDueInTwoHoursWithNumbersOfItsOwn(t *testing.T) {
 	t.Parallel()
 	eachDangerDesk(t, func(t *testing.T, d dangerDesk) {
-		d.Put(d.clerk, staffAPI+"emergency-numbers", object{"danger": "shaft", "label": "市政抢修", "number": "7200019"}).Want(204)
+		own := object{"danger": "shaft", "label": "市政抢修", "number": "7200019"}
+		d.Put(d.clerk, staffAPI+"emergency-numbers", own).Want(204)
 		filed := d.Post(d.resident, ownCasesPath, object{"text": "草地上的窨井敞着口，只搭了半块木板，怕小孩掉下去"}).Want(201)
 		id := filed.Text("id")
 		d.wantTerm(id, "shaft", d.twoHoursAfter(id, "filed_at"))

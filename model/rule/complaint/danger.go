@@ -49,7 +49,8 @@ func FindDangers(text string, day quantity.Date) []string {
 
 // findDangers returns the kinds of danger (险情) that a complaint's text reports, each with the keyword rule that matched
 // best. The highest weight comes first, then an injury, and then an open shaft. Some rules match the mere mention of an
-// object, with no sign that it is dangerous. Such a rule is used only if no other danger, apart from an injury, is found.
+// object, with no sign that it is dangerous. Such a rule is used only if no other danger, apart from an injury, is
+// found.
 func (l *passage) findDangers() (found []danger) {
 	r := l.findWords(dangers())
 	shaft, isOpen := r.findOpenShaft()
