@@ -12,13 +12,13 @@ func TestACallerWhoRefusesCallsIsNotRungByTheDepartment(t *testing.T) {
 		const number = "19900000881"
 		const heading = "编号,诉求内容,联系电话,备注,是否同意部门联系"
 		table := textTable(heading + "|W1,下水道堵了。市民不愿接部门的电话," + number + ",,|W2,下水道堵了," + number + ",请勿来电," +
-			"|W3,下水道堵了," + number + ",,否|W4,下水道堵了，物业不接电话," + number + ",,是")
+			"|W3,下水道堵了," + number + ",,否|W4,下水道堵了，部门不接电话," + number + ",,是")
 		tickets := d.Upload(d.clerk, imports, "a.csv", table).Want(201)
 		wantText(t, "hidden", columnOfItems(tickets, "anonymous"), "[true true true false]")
 		call := object{"kind": "complaint", "channel": "call", "phone": number, "text": "下水道堵了，她不想接部门的电话"}
 		typed := d.Post(d.clerk, staffAPI+"complaints", call).Want(201).Text("id")
 
-		again := textTable(heading + "|W4,下水道堵了，物业不接电话," + number + ",不要给我打电话,")
+		again := textTable(heading + "|W4,下水道堵了，部门不接电话," + number + ",不要给我打电话,")
 		later := tickets.Text("items", 3, "id")
 		wantCase(d.read(later), "callable", true)
 		d.Upload(d.clerk, imports, "b.csv", again).Want(201)
