@@ -69,7 +69,8 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	api.IDPath
 	api.Page
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, ballot.PendingFilter{}, in.Offset(), in.PageSize)
+	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, api.Caller(ctx), in.ID, ballot.PendingFilter{},
+		in.Offset(), in.PageSize)
 	return api.ConvertPage(papers, total, err, votebody.WaitingPaperOf)
 }
 

@@ -61,6 +61,8 @@ func (s *Server) setHooks() {
 		AcceptedChanged: s.Waiting.FollowEntry,
 		ReadWaiting:     s.Waiting.ReadForms,
 		FindReports:     s.Complaints.FindReports,
+		AsksForSecrecy:  complaints.AsksForSecrecy,
+		ReadCases:       complaints.ReadSecrecy,
 		ListDoubted:     s.Doubts.ListOnAnswers,
 	}
 	s.Voting.Hooks = voting.Hooks{

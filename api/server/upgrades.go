@@ -52,6 +52,7 @@ func (s *Server) DataUpgrades() upgrade.List {
 		{Number: 30, Name: "find owners' mobile numbers in notices", Run: s.Notices.BackfillPhones, Background: true},
 		{Number: 31, Name: "find more wishes for secrecy, and those for no calls", Run: s.Complaints.BackfillSecrets},
 		{Number: 32, Name: "raise the dangers in the questionnaires of recent polls", Run: s.Surveys.BackfillPollDangers},
+		{Number: 33, Name: "mark the remarks that ask for secrecy", Run: s.Surveys.BackfillSecretWords},
 	}}
 }
 

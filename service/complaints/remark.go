@@ -23,6 +23,8 @@ type Remark struct {
 	AuthorID             string // the account that wrote it; empty for a paper
 	IsOwnersPaper        bool
 	NoDanger             bool // the street has ruled out the danger that it names
+	Secret               bool // the home has asked for secrecy, perhaps in other words than these
+	AboutCommunity       bool
 }
 
 // FileRemark turns a resident's free-text remark in a survey into a complaint case (转为反映), and returns the case's id.
@@ -36,7 +38,8 @@ func (s *Service) FileRemark(ctx context.Context, tx *gorm.DB, caller model.Call
 		r.AuthorID = ""
 	}
 	f := Filing{Kind: model.Complaining, Channel: model.ByWalkIn, Words: store.FitColumn(r.Words, wordsMost),
-		EstateID: r.EstateID, Place: r.Stairwell, NoDanger: r.NoDanger, remark: &r}
+		EstateID: r.EstateID, Place: r.Stairwell, NoDanger: r.NoDanger, remark: &r,
+		Secret: r.Secret, AboutCommunity: r.AboutCommunity}
 	if !r.NoDanger {
 		f.Danger = readDanger(r.Words, r.WrittenAt)
 	}
@@ -106,11 +109,22 @@ AND +estate_id = (SELECT estate_id FROM properties WHERE id = ?) ORDER BY filed_
 	return ids, nil
 }
 
-// ReadNumbers returns the numbers of some cases by their ids.
-func (s *Service) ReadNumbers(ctx context.Context, ids []string) (map[string]string, error) {
-	numbers, err := store.ReadNames(s.DB.Read(ctx), "SELECT id, number FROM complaints WHERE id IN ?", ids)
-	if err != nil {
-		return nil, fmt.Errorf("read the numbers of some cases: %w", err)
+// ReadSecrecy returns some cases by their ids, with only their numbers and whether they are secret or about the
+// community.
+func ReadSecrecy(db *gorm.DB, ids []string) (map[string]model.Complaint, error) {
+	const query = "SELECT id, number, secret, about_community FROM complaints WHERE id IN ?"
+	byID := map[string]model.Complaint{}
+	for some := range slices.Chunk(ids, store.IDsAtOnce) {
+		cases, err := store.All[model.Complaint](db, "the secrecy of some cases", query, some)
+		if err != nil {
+			return nil, err
+		}
+		for _, c := range cases {
+			byID[c.ID] = c
+		}
 	}
-	return numbers, nil
+	return byID, nil
 }
+
+// AsksForSecrecy reports whether a text in a survey would make a case secret (保密).
+func AsksForSecrecy(text string) bool { return asksForSecrecy(text) }

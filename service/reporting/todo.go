@@ -113,21 +113,28 @@ WHERE @role = 'street' AND m.id IN ` + motion.Held + ` AND m.area_code BETWEEN @
 	answersWaiting = `SELECT e.id AS estate_id, e.name AS estate, COUNT(*) AS count, COUNT(m.postponed_from) AS overdue
 FROM ` + answercount.Tables +
 		" WHERE e.area_code BETWEEN @area AND " + answercount.IsWaiting + " GROUP BY e.id, e.name ORDER BY e.name, e.id"
+	// mayReadRemark tests whether the caller reads the words of the home x in its survey: secret ones are the street's.
+	mayReadRemark = `(@role = 'street' OR NOT EXISTS (SELECT 1 FROM survey_homes k WHERE k.survey_id = x.survey_id
+AND k.property_id = x.property_id AND k.is_secret = 1) AND NOT EXISTS (SELECT 1 FROM survey_remarks o
+CROSS JOIN complaints c ON c.id = o.complaint_id WHERE o.survey_id = x.survey_id AND o.property_id = x.property_id
+AND +c.secret = 1))`
 	// surveyDangers counts, by survey and estate, the homes whose survey remarks may report a danger and await a clerk,
 	// and such remarks of anonymous surveys, which have no estate. The test danger_at <= @now holds whenever danger_at is
 	// set. It is written that way so that the database uses the index on that column.
 	surveyDangers = `SELECT v.id AS survey_id, v.title, h.estate_id, COALESCE(e.name, v.audience_label) AS estate,
 COUNT(*) AS count, SUM(CASE WHEN h.danger_at < @midnight THEN 1 ELSE 0 END) AS overdue,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
-FROM (SELECT survey_id, estate_id, danger_at FROM survey_homes WHERE danger_at <= @now
-UNION ALL SELECT survey_id, '', danger_at FROM survey_remarks WHERE danger_at <= @now) h
+FROM (SELECT survey_id, estate_id, danger_at FROM survey_homes x WHERE danger_at <= @now AND ` + mayReadRemark + `
+UNION ALL SELECT survey_id, '', danger_at FROM survey_remarks WHERE danger_at <= @now
+AND (@role = 'street' OR is_secret = 0)) h
 CROSS JOIN surveys v ON v.id = h.survey_id LEFT JOIN estates e ON e.id = h.estate_id
 WHERE v.area_code BETWEEN @area GROUP BY v.id, v.title, v.audience_label, h.estate_id, e.name ORDER BY e.name, v.id`
 	// surveyRemarks selects the surveys with dissatisfied answers or remarks that no clerk has been through.
 	surveyRemarks = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,
 CONCAT('` + api + `/surveys/', v.id, '/remarks') AS list
-FROM (SELECT +survey_id AS id FROM survey_responses WHERE unread_since <= @now
-UNION SELECT +survey_id FROM replaced_responses WHERE unread_since <= @now AND sealed <> '') r
+FROM (SELECT +survey_id AS id FROM survey_responses x WHERE unread_since <= @now AND ` + mayReadRemark + `
+UNION SELECT +survey_id FROM replaced_responses x WHERE unread_since <= @now AND sealed <> ''
+AND ` + mayReadRemark + `) r
 CROSS JOIN surveys v ON v.id = r.id WHERE v.area_code BETWEEN @area ORDER BY v.audience_label, v.id`
 	// surveysCounting selects the surveys that have closed and wait for their papers and their result (出结果).
 	surveysCounting = `SELECT v.id AS survey_id, v.title, v.audience_label AS estate, 1 AS count,

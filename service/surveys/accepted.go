@@ -64,7 +64,7 @@ func (s *Service) AdmitWaiting(tx *gorm.DB, v *model.Survey, residentID string, 
 	if err != nil {
 		return err
 	}
-	return s.noteDanger(tx, v, f.PropertyID, residentID, questions, answers)
+	return s.noteWords(tx, v, f.PropertyID, residentID, questions, answers)
 }
 
 // RespondWaiting stores, within the given transaction, the answer that a resident gave at answeredAt, before she was

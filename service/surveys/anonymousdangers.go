@@ -19,7 +19,8 @@ func (s *Service) readAnonymousDangers(db *gorm.DB, v *model.Survey, questions [
 	var all []Remark
 	err := s.eachShownAnswer(db, v, func(one reply) {
 		if words := listDangerWords(questions, one.answers, v.EndsAt()); len(words) > 0 {
-			all = appendNewWords(all, Remark{Words: words, Danger: true, AnsweredAt: v.EndsAt(), homeHasTask: true})
+			r := Remark{Words: words, Danger: true, AnsweredAt: v.EndsAt(), answers: one.answers, homeHasTask: true}
+			all = appendNewWords(all, r)
 		}
 	})
 	if err != nil || len(all) == 0 {
@@ -78,7 +79,7 @@ func (s *Service) RaiseAnonymousDangers(ctx context.Context) error {
 // raiseDangersOf creates a task for each undecided danger in an anonymous survey that has its result. A task stores only
 // an HMAC of the words, and the present time.
 func (s *Service) raiseDangersOf(ctx context.Context, v *model.Survey) error {
-	list, err := s.readRemarks(s.DB.Read(ctx), v, "") // The answers no longer change, so this needs no lock.
+	list, k, err := s.readRemarksAndSecrets(s.DB.Read(ctx), v) // The answers no longer change, so this needs no lock.
 	if err != nil {
 		return err
 	}
@@ -95,8 +96,10 @@ func (s *Service) raiseDangersOf(ctx context.Context, v *model.Survey) error {
 			if _, isStored := outcomes[r.Digest]; isStored {
 				continue
 			}
-			task := &model.SurveyRemark{ID: r.Digest, SurveyID: v.ID, DangerAt: new(s.Now())}
-			if err := store.Create(tx, "raise a danger of survey "+v.ID, task); err != nil {
+			const raise = `INSERT INTO survey_remarks (id, survey_id, property_id, complaint_id, no_danger, danger_at, is_secret)
+VALUES (?, ?, '', '', 0, ?, ?)`
+			err := store.Exec(tx, "raise a danger of survey "+v.ID, raise, r.Digest, v.ID, s.Now(), k.isSecret("", r.answers))
+			if err != nil {
 				return err
 			}
 		}

@@ -104,7 +104,8 @@ func keysOf(t testing.TB) *vault.Vault {
 }
 
 func fresh(db *store.DB, keys *vault.Vault) *surveys.Service {
-	return &surveys.Service{DB: db, Vault: keys, Clock: time.Now}
+	hooks := surveys.Hooks{AsksForSecrecy: func(string) bool { return false }}
+	return &surveys.Service{DB: db, Vault: keys, Clock: time.Now, Hooks: hooks}
 }
 
 // counted reads every answer and counts it.

@@ -137,19 +137,24 @@ func (s *Service) ExportByDoor(ctx context.Context, caller model.Caller, v *mode
 	if err != nil {
 		return err
 	}
+	k, err := s.readSecrets(s.DB.Read(ctx), v, "")
+	if err != nil {
+		return err
+	}
 	from, err := identity.Maker(s.DB.Read(ctx), s.Vault, caller.ID, s.Now())
 	if err != nil {
 		return err
 	}
 	err = document.WriteList(w, "逐户答卷", from, heads,
-		func(add func(...any)) error { return s.addDoorRows(add, questions, doors) })
+		func(add func(...any)) error { return s.addDoorRows(add, caller, k, doors) })
 	if err != nil {
 		return err
 	}
 	return s.recordAccess(ctx, caller, v, "export", "逐户答卷，含房号")
 }
 
-func (s *Service) addDoorRows(add func(...any), questions []opinion.Question, doors []doorAnswer) error {
+func (s *Service) addDoorRows(add func(...any), caller model.Caller, k *secrets, doors []doorAnswer) error {
+	questions := listReadByDoor(k.questions)
 	for _, d := range doors {
 		if d.ID == "" {
 			add(d.Estate, d.Door, "无答卷")
@@ -159,6 +164,7 @@ func (s *Service) addDoorRows(add func(...any), questions []opinion.Question, do
 		if err != nil {
 			return err
 		}
+		answers, _ = k.show(caller, d.PropertyID, answers)
 		row := []any{d.Estate, d.Door, sliceWords[string(d.Relation)], sliceWords[string(d.Channel)],
 			quantity.DateOf(d.AnsweredAt)}
 		for _, q := range questions {

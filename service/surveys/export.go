@@ -229,7 +229,7 @@ func (s *Service) Export(ctx context.Context, caller model.Caller, v *model.Surv
 		return nil, coded, err
 	}
 	if !r.Hidden {
-		err = s.eachResponse(s.DB.Read(ctx), v, true, "", func(one reply) {
+		err = s.eachReadable(s.DB.Read(ctx), caller, v, "", func(one reply) {
 			coded.Rows = append(coded.Rows, codedRow(v, questions, names, one))
 			progress(int64(len(coded.Rows)), max(int64(len(coded.Rows)), r.Counted))
 		})

@@ -82,6 +82,7 @@ func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) erro
 type FilledForm struct {
 	PropertyID string
 	AuthorID   string // the account that filled in a poll's questionnaire on a phone
+	IsPaper    bool   // staff typed it from a paper ballot
 	Answers    opinion.Answers
 	Ticked     []string // codes of the sensitive questions that the respondent agreed to answer
 }
@@ -113,12 +114,15 @@ const formsOfHome = "SELECT * FROM survey_forms WHERE survey_id = ? AND property
 // SaveAnswers validates and stores the questionnaire that a household filled in with its ballot (一户一表), and returns the
 // stored form's ID. If the household already has a form with identical answers, it returns that ID. Free text that
 // mentions a danger (险情) creates a task for staff. The caller must have locked the household's row on the voter roll.
-func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (string, error) {
+func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (_ string, err error) {
+	if f.Answers, err = s.restoreOnForm(tx, v.ID, f); err != nil {
+		return "", err
+	}
 	questions, answers, err := f.Validate(v)
 	if err != nil {
 		return "", err
 	}
-	if err := s.noteDanger(tx, v, f.PropertyID, f.AuthorID, questions, answers); err != nil {
+	if err := s.noteWords(tx, v, f.PropertyID, f.AuthorID, questions, answers); err != nil {
 		return "", err
 	}
 	said, err := opinion.Encode(answers)
@@ -152,8 +156,8 @@ func (s *Service) SaveAnswers(tx *gorm.DB, v *model.Survey, f FilledForm) (strin
 }
 
 // AnswersOnForm returns the questionnaire answers that were submitted with a ballot (一户一表) and that SaveAnswers stored
-// under formID. It returns nil if formID is empty.
-func (s *Service) AnswersOnForm(db *gorm.DB, formID string) (opinion.Answers, error) {
+// under formID, as the caller may read them. It returns nil if formID is empty.
+func (s *Service) AnswersOnForm(db *gorm.DB, caller model.Caller, formID string) (opinion.Answers, error) {
 	if formID == "" {
 		return nil, nil
 	}
@@ -161,7 +165,20 @@ func (s *Service) AnswersOnForm(db *gorm.DB, formID string) (opinion.Answers, er
 	if err != nil {
 		return nil, err
 	}
-	return s.answersOf(&model.SurveyResponse{ID: form.ID, Answers: form.Answers, Sealed: form.Sealed})
+	answers, err := s.answersOf(&model.SurveyResponse{ID: form.ID, Answers: form.Answers, Sealed: form.Sealed})
+	if err != nil || form.Sealed == "" {
+		return answers, err
+	}
+	v, err := readSurvey(db, surveyByID, form.SurveyID)
+	if err != nil {
+		return nil, err
+	}
+	k, err := s.readSecrets(db, v, form.PropertyID)
+	if err != nil {
+		return nil, err
+	}
+	shown, _ := k.show(caller, form.PropertyID, answers)
+	return shown, nil
 }
 
 func formsOf(tx *gorm.DB, surveyID, propertyID string) ([]model.SurveyForm, error) {

@@ -51,13 +51,15 @@ func (s *Service) readPollDangers(db *gorm.DB, v *model.Survey, home string,
 		dangers := written[d.PropertyID]
 		for _, form := range waiting[d.PropertyID] {
 			if words := listDangerWords(questions, form.Answers, form.AnsweredAt); len(words) > 0 {
-				r := Remark{Words: words, Waiting: true, AuthorID: form.AuthorID, AnsweredAt: form.AnsweredAt}
+				r := Remark{Words: words, Waiting: true, AuthorID: form.AuthorID, AnsweredAt: form.AnsweredAt,
+					answers: form.Answers}
 				dangers = appendNewWords(dangers, r)
 			}
 		}
 		for _, danger := range dangers {
 			r := d.newRemark(nil, nil, danger.AnsweredAt)
 			r.Words = danger.Words
+			r.answers = danger.answers
 			r.Danger = true
 			r.Waiting = danger.Waiting
 			r.AuthorID = danger.AuthorID
@@ -76,7 +78,7 @@ func (s *Service) readFormDangers(db *gorm.DB, v *model.Survey, home string,
 	if err != nil {
 		return nil, err
 	}
-	wordsOf := map[string][]string{}
+	dangerOf := map[string]Remark{}
 	var ids []string
 	for _, form := range forms {
 		answers, err := s.answersOf(&model.SurveyResponse{ID: form.ID, Answers: form.Answers, Sealed: form.Sealed})
@@ -84,7 +86,7 @@ func (s *Service) readFormDangers(db *gorm.DB, v *model.Survey, home string,
 			return nil, err
 		}
 		if words := listDangerWords(questions, answers, form.LaidAt); len(words) > 0 {
-			wordsOf[form.ID] = words
+			dangerOf[form.ID] = Remark{Words: words, AnsweredAt: form.LaidAt, answers: answers}
 			ids = append(ids, form.ID)
 		}
 	}
@@ -99,9 +101,9 @@ func (s *Service) readFormDangers(db *gorm.DB, v *model.Survey, home string,
 	authors := slicex.KeyBy(rows, func(a formAuthor) string { return a.FormID })
 	byHome := map[string][]Remark{}
 	for _, form := range forms {
-		if words := wordsOf[form.ID]; words != nil {
-			author := authors[form.ID]
-			r := Remark{Words: words, AnsweredAt: form.LaidAt, AuthorID: author.AuthorID, IsOwnersPaper: author.IsOwnersPaper}
+		if r, isDanger := dangerOf[form.ID]; isDanger {
+			r.AuthorID = authors[form.ID].AuthorID
+			r.IsOwnersPaper = authors[form.ID].IsOwnersPaper
 			byHome[form.PropertyID] = appendNewWords(byHome[form.PropertyID], r)
 		}
 	}
@@ -122,7 +124,7 @@ func (s *Service) NoteWaitingDanger(tx *gorm.DB, motionID string, f FilledForm) 
 	if err != nil {
 		return err
 	}
-	return s.noteDanger(tx, v, f.PropertyID, f.AuthorID, questions, answers)
+	return s.noteWords(tx, v, f.PropertyID, f.AuthorID, questions, answers)
 }
 
 // BackfillPollDangers is a data upgrade that creates the tasks for the dangers in the questionnaires of polls that are

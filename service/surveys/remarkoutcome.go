@@ -19,6 +19,8 @@ import (
 var (
 	errNoRemark          = fault.New(fault.Conflict, "no_such_remark", "没有这条留言，或者留言已经更改、删除，请重新查看")
 	errStreetMustRuleOut = fault.ErrForbidden.WithDetail("不是险情的，须由街道确认；要办的，请转为反映")
+	errSecretRemark      = fault.ErrForbidden.WithDetail("这段话需要保密，由街道办理")
+	errFiledOtherwise    = fault.InvalidField("body.about_community", "这段话已经转为反映；反映的是社区的，请街道在那件反映里改为保密")
 )
 
 const remarkField vault.Field = "survey_remark.id"
@@ -33,11 +35,13 @@ func (s *Service) digestRemark(surveyID, home string, words []string) string {
 type RemarkDecision struct {
 	Outcome string `json:"outcome" enum:"@survey_remark_outcome" doc:"the decision on the remark; only street staff may choose no_danger"`
 	Digest  string `json:"digest,omitempty" maxLength:"64" doc:"the digest of the listed remark to decide; if omitted, the home's latest remark about a danger is used or, failing that and for the outcome case, its latest remark"`
+
+	AboutCommunity bool `json:"about_community,omitempty" doc:"for the outcome case: the remark is about the community, so the case is secret and the community never opens it"`
 }
 
 // DecideRemark turns a home's survey remark into a case (转为反映) by calling file, or records that it is no danger (不是险情).
 // It returns the id of the remark's case, if any. Repeating a decision changes nothing. In an anonymous survey home must
-// be empty, and the digest names the remark.
+// be empty, and the digest names the remark. Only the street decides on a secret remark, or learns its case again.
 func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
 	file func(*gorm.DB, Remark) (string, error)) (string, error) {
 	isCase := d.Outcome == "case"
@@ -58,7 +62,20 @@ func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *mode
 		r, isFound := pickRemark(remarks, d.Digest, isCase)
 		outcome := outcomes[cmp.Or(r.Digest, d.Digest, s.digestRemark(v.ID, home, nil))]
 		isRuledOut := !isCase && outcome.NoDanger && !r.IsTask
+		k, err := s.readSecrets(tx, v, home)
+		if err != nil {
+			return "", err
+		}
+		filed, isFiled := k.cases[outcome.ComplaintID]
+		r.Secret = filed.Secret || k.isSecret(home, r.answers)
+		isHidden := r.Secret && !readsSecrets(caller)
 		switch {
+		case isHidden && isFiled:
+			return "", nil
+		case isHidden:
+			return "", errSecretRemark
+		case isFiled && d.AboutCommunity && !filed.AboutCommunity:
+			return "", errFiledOtherwise
 		case outcome.ComplaintID != "", isRuledOut:
 			return outcome.ComplaintID, nil
 		case !isFound && !isCase:

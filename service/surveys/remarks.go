@@ -32,11 +32,15 @@ type Remark struct {
 	NoDanger     bool     `json:"no_danger,omitempty" doc:"true if the street has ruled out a danger in this remark"`
 	IsTask       bool     `json:"task,omitempty" doc:"true if the remark is an open task for staff, which ends when a case is filed from it or its danger is ruled out"`
 	UnreadKey    string   `json:"unread_key,omitempty" doc:"set until a clerk has been through this remark or filed a case from it; send it in unread_keys"`
+	Secret       bool     `json:"secret,omitempty" doc:"true if the home's words have asked for secrecy or become a secret case; only the street reads them and decides on them"`
+	Hidden       bool     `json:"hidden,omitempty" doc:"true if the words are secret from the caller; words then holds a sentence that says so, and the remark has no case, danger, digest or unread_key"`
+	Handled      bool     `json:"handled,omitempty" doc:"true if the remark is hidden and has been dealt with"`
 
-	AnsweredAt    time.Time `json:"-"`
-	Stairwell     string    `json:"-"`
-	AuthorID      string    `json:"-"` // empty for a paper
-	IsOwnersPaper bool      `json:"-"`
+	AnsweredAt    time.Time       `json:"-"`
+	Stairwell     string          `json:"-"`
+	AuthorID      string          `json:"-"` // empty for a paper
+	IsOwnersPaper bool            `json:"-"`
+	answers       opinion.Answers // all answers of the form
 	homeHasTask   bool
 	responseID    string // empty for a waiting or replaced answer
 }
@@ -53,6 +57,7 @@ type Remarks struct {
 	Erased       []Remark `json:"erased_dangers,omitempty" doc:"the homes whose remark mentioned a danger and was replaced or erased before staff decided on it"`
 
 	outcomes map[string]model.SurveyRemark // by digest
+	unsorted []Remark                      // in door-to-door order, with the homes that are not listed
 }
 
 // WaitingForm is the content of a survey answer from an unverified resident, which no clerk has accepted or rejected.
@@ -75,14 +80,23 @@ func (s *Service) ListRemarks(ctx context.Context, caller model.Caller, v *model
 	if !listsRemarks(v) {
 		return Remarks{}, errNotByDoor
 	}
+	var k *secrets
 	err = s.DB.ReadSnapshot(ctx, func(db *gorm.DB) (err error) {
-		list, err = s.readRemarks(db, v, "")
+		list, k, err = s.readRemarksAndSecrets(db, v)
 		return err
 	})
 	if err != nil {
 		return Remarks{}, err
 	}
+	list = k.showRemarks(caller, list)
 	list.Items = list.Items[min(p.Offset, list.Total):min(p.Offset+p.Limit, list.Total)]
+	for i := range list.Items {
+		r := &list.Items[i]
+		r.CaseNumber = k.cases[r.CaseID].Number
+		if readsSecrets(caller) && len(r.Words) > 0 {
+			r.Secret = k.isSecret(r.PropertyID, r.answers)
+		}
+	}
 	switch {
 	case isReadByDoor(v):
 		return list, s.recordAccess(ctx, caller, v, "read response", "不满意和留了话的各户，含房号")
@@ -137,6 +151,7 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 		list.Graded = findGraded(questions).Code
 	}
 	list.outcomes = outcomes
+	list.unsorted = all
 	return list, nil
 }
 
@@ -214,7 +229,7 @@ func findGraded(questions []opinion.Question) opinion.Question {
 
 func (d *doorAnswer) newRemark(questions []opinion.Question, answers opinion.Answers, written time.Time) Remark {
 	return Remark{PropertyID: d.PropertyID, EstateID: d.EstateID, Estate: d.Estate, Label: d.Door,
-		Stairwell: d.Stairwell, Words: listWords(questions, answers), AnsweredAt: written,
+		Stairwell: d.Stairwell, Words: listWords(questions, answers), AnsweredAt: written, answers: answers,
 		Danger: len(listDangerWords(questions, answers, written)) > 0, homeHasTask: d.DangerAt != nil}
 }
 

@@ -212,7 +212,11 @@ func (s *Service) takeReply(ctx context.Context, v *model.Survey, r Reply,
 			return nil, err
 		}
 		row.Late = row.Channel == model.SurveyAtDoor && held.StatusAt(s.Now()) == model.SurveyClosed
-		if err := s.saveResponse(tx, held, row, FilledForm{Answers: r.Answers, Ticked: r.Ticked}); err != nil {
+		answers, err := s.restoreOnPaper(tx, row, r.Answers)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.saveResponse(tx, held, row, FilledForm{Answers: answers, Ticked: r.Ticked}); err != nil {
 			return nil, err
 		}
 		if r.attach != nil {
@@ -271,7 +275,7 @@ func (s *Service) afterResponse(tx *gorm.DB, v *model.Survey, questions []opinio
 		return err
 	}
 	if row.Channel != model.SurveyAccepted { // An accepted answer's danger was flagged when it was submitted.
-		if err := s.noteDanger(tx, v, row.PropertyID, row.ResidentID, questions, answers); err != nil {
+		if err := s.noteWords(tx, v, row.PropertyID, row.ResidentID, questions, answers); err != nil {
 			return err
 		}
 	}

@@ -193,8 +193,8 @@ func (s *Service) eachResponse(db *gorm.DB, v *model.Survey, decrypts bool, and 
 	if v.Anonymous {
 		return s.eachShownAnswer(db, v, fn)
 	}
-	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed
-FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
+	rows, err := db.Raw(`SELECT id, estate_id, building_id, unit_id, floor_group, relation, channel, answers, sealed,
+property_id FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	if err != nil {
 		return fmt.Errorf("read the responses of survey %s: %w", v.ID, err)
 	}
@@ -202,7 +202,7 @@ FROM survey_responses WHERE survey_id = ?`+and, v.ID).Rows()
 	for rows.Next() {
 		var row model.SurveyResponse
 		if err := rows.Scan(&row.ID, &row.EstateID, &row.BuildingID, &row.UnitID, &row.FloorGroup, &row.Relation,
-			&row.Channel, &row.Answers, &row.Sealed); err != nil {
+			&row.Channel, &row.Answers, &row.Sealed, &row.PropertyID); err != nil {
 			return fmt.Errorf("read the responses of survey %s: %w", v.ID, err)
 		}
 		if !decrypts {

@@ -18,13 +18,14 @@ func FilesOf(responseID string) model.About {
 // HouseholdAnswer is a household's survey response as shown to staff, with its decrypted answers and its scans.
 type HouseholdAnswer struct {
 	model.SurveyResponse
-	Whole   opinion.Answers
-	ScanIDs []string
+	Whole    opinion.Answers
+	ScanIDs  []string
+	IsHidden bool // its words are secret from the caller, and so are its scans
 }
 
 // Response returns one household's survey response with its scans, and records the access in the audit log. It is for
 // staff who may read individual answers. It returns fault.ErrNotFound if there is none, as in an anonymous survey. It
-// does not find residents' own responses to a per-person survey.
+// does not find residents' own responses to a per-person survey. Whoever may not read its words gets no scans.
 func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Survey,
 	propertyID string) (*HouseholdAnswer, error) {
 	db := s.DB.Read(ctx)
@@ -44,6 +45,13 @@ func (s *Service) Response(ctx context.Context, caller model.Caller, v *model.Su
 	a.ScanIDs = slicex.Map(scans, func(f model.File) string { return f.ID })
 	if a.Whole, err = s.answersOf(&a.SurveyResponse); err != nil {
 		return nil, err
+	}
+	k, err := s.readSecrets(db, v, propertyID)
+	if err != nil {
+		return nil, err
+	}
+	if a.Whole, a.IsHidden = k.show(caller, propertyID, a.Whole); a.IsHidden {
+		a.ScanIDs = []string{}
 	}
 	return a, s.recordAccess(ctx, caller, v, "read response", "")
 }

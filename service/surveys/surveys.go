@@ -42,6 +42,10 @@ type Hooks struct {
 	// FindReports is a hook that returns the ids of the cases that a resident has filed in a home's estate since the given
 	// time, and that contain all of texts.
 	FindReports func(db *gorm.DB, residentID, propertyID string, texts []string, since time.Time) ([]string, error)
+	// AsksForSecrecy is a hook that reports whether a text asks that its author stay secret (保密).
+	AsksForSecrecy func(text string) bool
+	// ReadCases is a hook that returns the number and the secrecy of some cases, by id.
+	ReadCases func(db *gorm.DB, ids []string) (map[string]model.Complaint, error)
 	// ListDoubted is a hook that returns the open doubts (待核实) about survey answers in the given estates.
 	ListDoubted func(db *gorm.DB, estateIDs []string) ([]model.Doubt, error)
 }

@@ -25,14 +25,14 @@ type TextAnswer struct {
 // answers to the question with that code. The argument holds is a search string that each answer must contain. It
 // returns no answers for an anonymous survey that is running or has too few. Free text is stored encrypted, so every
 // response that has any is decrypted.
-func (s *Service) Texts(ctx context.Context, v *model.Survey, question, holds string,
+func (s *Service) Texts(ctx context.Context, caller model.Caller, v *model.Survey, question, holds string,
 	p registry.Page) ([]TextAnswer, int64, error) {
 	questions, err := Questions(v)
 	if err != nil {
 		return nil, 0, err
 	}
 	var found []TextAnswer
-	err = s.eachResponse(s.DB.Read(ctx), v, true, " AND sealed <> ''", func(one reply) {
+	err = s.eachReadable(s.DB.Read(ctx), caller, v, " AND sealed <> ''", func(one reply) {
 		for _, q := range questions {
 			value, given := one.answers[q.Code]
 			if q.Type != opinion.Text || !given || question != "" && q.Code != question || !strings.Contains(value.Text, holds) {

@@ -79,10 +79,14 @@ func newUnreadKey(row *model.SurveyResponse) string {
 }
 
 // MarkRemarksRead records that a clerk has been through the remarks with the given Remark.UnreadKey values. A response
-// that has replaced a listed one stays unread.
+// that has replaced a listed one stays unread, and so do words that the caller may not read.
 func (s *Service) MarkRemarksRead(ctx context.Context, caller model.Caller, v *model.Survey, keys []string) error {
 	if !isReadByDoor(v) {
 		return errNotByDoor
+	}
+	keys, err := s.dropHiddenKeys(s.DB.Read(ctx), caller, v, keys)
+	if err != nil {
+		return err
 	}
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		var marked int64

@@ -100,6 +100,12 @@ func (s *canaryStory) listPaths(route api.Route) (paths []string) {
 	if first == "" {
 		return []string{route.Path}
 	}
+	if strings.HasSuffix(route.Path, "/surveys/{id}/responses/{property_id}") {
+		for _, c := range s.canaries {
+			paths = append(paths, staffAPI+"surveys/"+s.things["surveys"][0]+"/responses/"+c.home)
+		}
+		return paths
+	}
 	fill := func(id string) string {
 		path := strings.Replace(route.Path, first, id, 1)
 		return canaryParameter.ReplaceAllStringFunc(path, func(name string) string { return s.fillParameter(name, id) })
@@ -140,6 +146,8 @@ func (s *canaryStory) listQueries(route api.Route) []string {
 	for _, p := range described.Get.Parameters {
 		switch {
 		case p.In != "query":
+		case p.Name == "by_door":
+			queries = append(queries, "?by_door=true")
 		case p.Name == "estate_id":
 			queries = append(queries, "?estate_id="+s.estate)
 		case p.Name == "q" && !strings.Contains(route.Path, "{"):
@@ -224,6 +232,9 @@ func (s *canaryStory) wantNoCanary(reader canaryReader, path, text string) {
 	for _, c := range s.canaries {
 		deniesPerson, deniesDoor := reader.denies(c)
 		namesCase := slices.ContainsFunc(c.marks, func(mark string) bool { return strings.Contains(both, mark) })
+		if c.remark != "" && reader.role != model.RoleStreet && strings.Contains(text, c.remark) {
+			namesCase = true
+		}
 		var found string
 		switch {
 		case deniesPerson && namesCase:

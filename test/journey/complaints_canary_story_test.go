@@ -29,6 +29,7 @@ type canary struct {
 	isDanger           bool
 	name, door, number string
 	home, token        string
+	remark             string // a part of her words in the survey, which gives her away like the number of her case
 
 	id                     string
 	marks                  []string // the ids and numbers of her case, and of those that it is merged or split into
@@ -55,7 +56,8 @@ const (
 	canaryPlace   = "3-2-{door}"
 )
 
-var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱 郭试柳 何试楠")
+var canaryNames = strings.Fields("王试兰 李试梅 张试竹 刘试菊 陈试松 杨试柏 黄试桂 赵试荷 吴试莲 周试桃 徐试杏 孙试枫 马试榕 朱试桐 胡试樱 郭试柳 何试楠" +
+	" 罗试杉 梁试榆")
 
 // canaryStory is an estate under works, whose owners report in every way.
 type canaryStory struct {
@@ -152,6 +154,7 @@ func (s *canaryStory) passOn(c *canary) {
 func (s *canaryStory) plantCanaries() {
 	s.plantPhoneReports()
 	s.plantOfficeReports()
+	s.plantRemarks()
 	s.plantMergedReports()
 	s.plantJoinedReport()
 	s.plantCommunityCase()
@@ -223,19 +226,30 @@ func (s *canaryStory) plantOfficeReports() {
 	s.mark(ticket, s.Upload(s.clerk, imports, "a.csv", textTable(ticket.fill(table))).Want(201).Text("items", 0, "id"))
 	s.handOver(ticket)
 
-	remark := s.addCanary("remarks in a survey", keptSecret)
-	survey := s.survey("雀鸣里", object{"by_door": true, "questions": remarkQuestions})
-	s.Put(s.clerk, staffAPI+"surveys/"+survey+"/responses/"+remark.home, object{"visit": "answered", "relation": "owner",
-		"answers": object{"s": "dissatisfied", "t": remark.fill(canaryUnnamed + "，不要透露我的姓名")}}).Want(200)
-	s.mark(remark, s.Post(s.community, staffAPI+"surveys/"+survey+"/remarks/"+remark.home, object{"outcome": "case"}).
-		Want(200).Text("complaint_id"))
-	s.handOver(remark)
-
 	speaks := s.addCanary("speaks", keptSecret)
 	voice := s.Upload(speaks.token, "/api/v1/files", "voice.amr", recording(4000)).Want(201).Text("id")
 	s.mark(speaks, s.Post(speaks.token, ownCasesPath, object{"voice_id": voice, "estate_id": s.estate}).Want(201).Text("id"))
 	s.Post(s.clerk, cases+speaks.id+"/summary", object{"text": speaks.fill("{door}{name}家进水，要求保密")}).Want(200)
 	s.handOver(speaks)
+}
+
+// plantRemarks makes secret cases of remarks in a survey that is read by door.
+func (s *canaryStory) plantRemarks() {
+	survey := staffAPI + "surveys/" + s.survey("雀鸣里", object{"by_door": true, "questions": remarkQuestions})
+	file := func(way string, level secrecy, words, token string) *canary {
+		c := s.addCanary(way, level)
+		c.remark = words
+		s.Put(s.community, survey+"/responses/"+c.home, object{"visit": "answered", "relation": "owner",
+			"answers": object{"s": "dissatisfied", "t": c.fill(canaryUnnamed + "，" + words)}}).Want(200)
+		decision := object{"outcome": "case", "about_community": level == aboutCommunity}
+		s.mark(c, s.Post(token, survey+"/remarks/"+c.home, decision).Want(200).Text("complaint_id"))
+		return c
+	}
+	s.handOver(file("remarks in a survey", keptSecret, "不要透露我的姓名", s.clerk))
+	s.handOver(file("remarks on the community", aboutCommunity, "说了半年没有下文", s.community))
+	later := file("remarks, and is made secret later", keptSecret, "地板都泡坏了", s.community)
+	s.Post(s.clerk, cases+later.id+"/mark-secret", object{}).Want(200)
+	s.handOver(later)
 }
 
 // plantMergedReports merges a secret case and one about the community into an ordinary one, whose answer names all.

@@ -7,7 +7,6 @@ import (
 	"gorm.io/gorm"
 
 	"gongdi/api"
-	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/registry"
@@ -20,14 +19,6 @@ func (h *handlers) listRemarks(ctx context.Context, survey *model.Survey, in *st
 }) (*api.Body[surveys.Remarks], error) {
 	page := registry.Page{Offset: in.Offset(), Limit: in.PageSize}
 	list, err := h.Surveys.ListRemarks(ctx, api.Caller(ctx), survey, page)
-	if err != nil {
-		return nil, err
-	}
-	caseIDs := slicex.Map(list.Items, func(r surveys.Remark) string { return r.CaseID })
-	numbers, err := h.Complaints.ReadNumbers(ctx, caseIDs)
-	for i, r := range list.Items {
-		list.Items[i].CaseNumber = numbers[r.CaseID]
-	}
 	return api.Answer(list), err
 }
 
@@ -41,7 +32,7 @@ func (h *handlers) markRemarksRead(ctx context.Context, survey *model.Survey, in
 }
 
 type decidedRemark struct {
-	CaseID string `json:"complaint_id,omitempty" doc:"the id of the case that was filed from the remark"`
+	CaseID string `json:"complaint_id,omitempty" doc:"the id of the case that was filed from the remark; of a secret case, the community gets it only when it files the case"`
 }
 
 // noHome stands in a path for the home of an anonymous survey's remark.
@@ -63,6 +54,7 @@ func (h *handlers) decideRemark(ctx context.Context, survey *model.Survey, in *s
 		return h.Complaints.FileRemark(ctx, tx, caller, complaints.Remark{
 			EstateID: r.EstateID, PropertyID: r.PropertyID, Stairwell: r.Stairwell, Words: strings.Join(r.Words, "\n"),
 			WrittenAt: r.AnsweredAt, AuthorID: r.AuthorID, IsOwnersPaper: r.IsOwnersPaper, NoDanger: r.NoDanger,
+			Secret: r.Secret, AboutCommunity: in.Body.AboutCommunity,
 		})
 	}
 	id, err := h.Surveys.DecideRemark(ctx, caller, survey, home, in.Body, file)

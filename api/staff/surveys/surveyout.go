@@ -111,6 +111,6 @@ func (h *handlers) surveyTexts(ctx context.Context, survey *model.Survey, in *st
 	Question string `query:"question" maxLength:"32"`
 	Holds    string `query:"q" maxLength:"100"`
 }) (*api.Body[api.List[surveys.TextAnswer]], error) {
-	return api.AnswerPage(h.Surveys.Texts(ctx, survey, in.Question, in.Holds,
+	return api.AnswerPage(h.Surveys.Texts(ctx, api.Caller(ctx), survey, in.Question, in.Holds,
 		registry.Page{Offset: in.Offset(), Limit: in.PageSize}))
 }

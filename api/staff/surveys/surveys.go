@@ -7,6 +7,7 @@ import (
 	"gongdi/api/body/noticebody"
 	"gongdi/api/body/surveybody"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/opinion"
@@ -238,6 +239,9 @@ func (h *handlers) responseScan(ctx context.Context, door surveyDoor, in *struct
 	a, err := h.Surveys.Response(ctx, api.Caller(ctx), door.survey, in.PropertyID)
 	if err != nil {
 		return nil, err
+	}
+	if a.IsHidden {
+		return nil, fault.ErrNotFound
 	}
 	return in.Show(ctx, h.Files, surveys.FilesOf(a.ID), in.FileID)
 }

@@ -74,7 +74,8 @@ func (h *handlers) papersToCheck(ctx context.Context, in *struct {
 	api.Page
 	ballot.PendingFilter
 }) (*api.Body[api.List[votebody.WaitingPaper]], error) {
-	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, in.ID, in.PendingFilter, in.Offset(), in.PageSize)
+	papers, total, err := h.Voting.Ballots.ListPendingPapers(ctx, api.Caller(ctx), in.ID, in.PendingFilter,
+		in.Offset(), in.PageSize)
 	return api.ConvertPage(papers, total, err, func(p ballot.WaitingPaper) votebody.WaitingPaper {
 		body := votebody.WaitingPaperOf(p)
 		body.Own = p.StaffID == api.Caller(ctx).ID

@@ -131,6 +131,26 @@ test('the office finds the door of a remark’s case before it is answered', asy
   await page.getByRole('dialog').getByText('关闭', { exact: true }).click()
 })
 
+test('a remark about the community goes to the street, and leaves the community’s sight', async () => {
+  await typePaper('1-1-302', '说了半年没有下文')
+  const { page } = await at('community', path + '?do=read_results')
+  const row = page.getByRole('row', { name: '1栋1单元302' })
+  await row.getByLabel('反映的是社区').check()
+  await inspect(page, 'remark-about-community')
+  await row.getByRole('button', { name: '转为反映' }).click()
+  await row.getByText('已处理').waitFor()
+  await row.getByText('只有街道能看到').waitFor()
+  assert.equal(await row.getByRole('link', { name: /^已有反映/ }).count(), 0)
+  await inspect(page, 'remark-hidden')
+
+  const office = await at('street', path + '?do=read_results')
+  await office.page
+    .getByRole('row', { name: '说了半年没有下文' })
+    .getByRole('link', { name: /^已有反映/ })
+    .waitFor()
+  await inspect(office.page, 'remark-secret')
+})
+
 test('a danger stays a task after it was read, until the street rules it out', async () => {
   await typePaper('1-1-202', '燃气管漏气')
   const clerk = await at('community', path + '?do=read_results')

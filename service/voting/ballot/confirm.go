@@ -170,8 +170,8 @@ type PendingFilter struct {
 
 // ListPendingPapers returns a page of a motion's pending paper ballots, in door-to-door order. They await their second
 // check (复核) or their receipt log entry, or were marked as handed in late.
-func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f PendingFilter, offset,
-	limit int) ([]WaitingPaper, int64, error) {
+func (s *Service) ListPendingPapers(ctx context.Context, caller model.Caller, motionID string, f PendingFilter,
+	offset, limit int) ([]WaitingPaper, int64, error) {
 	list := store.List{Of: "the papers to check of motion " + motionID, Columns: "*",
 		From: "FROM roll_voters v WHERE motion_id = ? AND unconfirmed > 0", Order: "position", Args: []any{motionID}}
 	if f.Unchecked {
@@ -201,7 +201,7 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f Pend
 			pending = pending[:1]
 		}
 		for i, b := range pending {
-			paper, err := s.describeWaiting(db, b, ledger)
+			paper, err := s.describeWaiting(db, caller, b, ledger)
 			if err != nil {
 				return nil, 0, err
 			}
@@ -217,13 +217,14 @@ func (s *Service) ListPendingPapers(ctx context.Context, motionID string, f Pend
 	return out, max(total, int64(len(out))), nil
 }
 
-func (s *Service) describeWaiting(db *gorm.DB, b *model.Ballot, ledger vote.Ledger) (paper WaitingPaper, err error) {
+func (s *Service) describeWaiting(db *gorm.DB, caller model.Caller, b *model.Ballot,
+	ledger vote.Ledger) (paper WaitingPaper, err error) {
 	paper.Ballot = *b
 	paper.LacksReceipt = ledger.Sheet(b.SheetNumber).Unlogged.Version == b.Version
 	paper.LacksCheck = waitsOf(b, ledger).CheckMissing
 	if paper.Scans, err = scanIDs(db, b); err != nil {
 		return paper, err
 	}
-	paper.Answers, err = s.Surveys.AnswersOnForm(db, b.FormID)
+	paper.Answers, err = s.Surveys.AnswersOnForm(db, caller, b.FormID)
 	return paper, err
 }

@@ -134,7 +134,7 @@ func TestABatchIsCheckedOneByOne(t *testing.T) {
 		o.Must(err)
 		b.Cast("1-1-3", vote.Agree)
 		b.WantPaperStatus("1-1-3", vote.Oppose, vote.Conflict, vote.Agree)
-		waiting, total, err := o.Ballots.ListPendingPapers(o.Ctx, b.Motion.ID, ballot.PendingFilter{}, 0, 50)
+		waiting, total, err := o.Ballots.ListPendingPapers(o.Ctx, Clerk, b.Motion.ID, ballot.PendingFilter{}, 0, 50)
 		o.Must(err)
 		if total != 3 || len(waiting) != 3 || waiting[0].Choice != vote.Agree || waiting[0].Properties[0].PropertyID == "" {
 			t.Fatalf("%d wait: %+v", total, waiting)

@@ -109,7 +109,7 @@ func (s *Service) describeEntered(db *gorm.DB, caller model.Caller, file voterFi
 		p.Choice, p.Items, p.Marks, p.InvalidReason = "", nil, nil, ""
 		return p, nil
 	}
-	p.Answers, err = s.Surveys.AnswersOnForm(db, b.FormID)
+	p.Answers, err = s.Surveys.AnswersOnForm(db, caller, b.FormID)
 	return p, err
 }
 

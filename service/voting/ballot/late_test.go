@@ -48,7 +48,7 @@ func TestAPaperTypedAfterTheCloseCountsOnlyWithItsLineOfTheReceiptLog(t *testing
 		if row := b.VersionsOf("1-1-3"); !row[len(row)-1].ReceivedAt.Equal(b.Motion.ClosesAt.Add(-Millisecond)) {
 			t.Errorf("it was received %v", row[len(row)-1].ReceivedAt)
 		}
-		papers, total, err := o.Ballots.ListPendingPapers(o.Ctx, b.Motion.ID, ballot.PendingFilter{}, 0, 10)
+		papers, total, err := o.Ballots.ListPendingPapers(o.Ctx, Clerk, b.Motion.ID, ballot.PendingFilter{}, 0, 10)
 		if err != nil || total != 1 || !papers[0].LacksReceipt {
 			t.Errorf("%d papers wait, %+v, %v", total, papers, err)
 		}

@@ -137,6 +137,7 @@ func (s *Service) preparePaper(tx *gorm.DB, caller model.Caller, m *lockedMotion
 	if b, err = s.newPaperBallot(caller, p, m, row); err != nil {
 		return nil, nil, err
 	}
+	p.Form.IsPaper = true
 	if b.FormID, err = s.saveAnswers(tx, row, p.Choice, p.Form); err != nil {
 		return nil, nil, err
 	}

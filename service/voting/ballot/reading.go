@@ -74,6 +74,7 @@ func (s *Service) compareReading(tx *gorm.DB, m *lockedMotion, row *model.RollVo
 		return nil, err
 	}
 	if r.Form.Answers != nil {
+		r.Form.IsPaper = true
 		if read.FormID, err = s.saveAnswers(tx, row, read.Choice, r.Form); err != nil {
 			return nil, err
 		}
@@ -138,10 +139,10 @@ func (s *Service) ListReadings(ctx context.Context, caller model.Caller, motionI
 			return nil, err
 		}
 		open := OpenReading{PaperReading: r, Entry: versions[r.Version-1], Homes: homes}
-		if open.Answers, err = s.Surveys.AnswersOnForm(db, r.FormID); err != nil {
+		if open.Answers, err = s.Surveys.AnswersOnForm(db, caller, r.FormID); err != nil {
 			return nil, err
 		}
-		if open.EnteredAnswers, err = s.Surveys.AnswersOnForm(db, open.Entry.FormID); err != nil {
+		if open.EnteredAnswers, err = s.Surveys.AnswersOnForm(db, caller, open.Entry.FormID); err != nil {
 			return nil, err
 		}
 		out = append(out, open)

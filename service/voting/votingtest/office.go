@@ -17,6 +17,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/service/committees"
+	"gongdi/service/complaints"
 	"gongdi/service/doubts"
 	"gongdi/service/evidence"
 	"gongdi/service/lifts"
@@ -102,7 +103,7 @@ func NewOffice(t *testing.T, db *store.DB) *Office {
 	o.Service = newVoting(&motion.Base{
 		Files: &files.Service{DB: db},
 		DB:    db, Vault: v, Audit: log, Key: key, Clock: o.Time.Now,
-		Surveys: &surveys.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
+		Surveys: &surveys.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now, Hooks: surveyHooks},
 		Notices: &notices.Service{DB: db, Vault: v, Audit: log, Clock: o.Time.Now},
 		Terms:   motion.Terms{NoticeDays: 15, CountingDays: 3},
 	})
@@ -138,7 +139,7 @@ func (o *Office) On(db *store.DB) *Office {
 	log := &audit.Log{DB: db, Vault: o.Vault, Now: o.Now}
 	r.Service = newVoting(&motion.Base{DB: db, Vault: o.Vault, Audit: log, Key: o.Key, Clock: o.Now,
 		Notices: &notices.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now},
-		Surveys: &surveys.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now}, Terms: o.Terms})
+		Surveys: &surveys.Service{DB: db, Vault: o.Vault, Audit: log, Clock: o.Now, Hooks: surveyHooks}, Terms: o.Terms})
 	return &r
 }
 
@@ -187,3 +188,5 @@ func (o *Office) CountMessages(pattern, where string) int {
 	query := "SELECT text FROM resident_tidings WHERE " + where
 	return dbtest.CountDecrypted(o.Must, o.DB, o.Vault, "message.text", pattern, query)
 }
+
+var surveyHooks = surveys.Hooks{AsksForSecrecy: complaints.AsksForSecrecy}

@@ -81,7 +81,8 @@ func (b *Meeting) Receive(sheets int, collectors ...string) string {
 // CheckAllPapers has a colleague confirm every paper that awaits its second check.
 func (b *Meeting) CheckAllPapers() {
 	b.T.Helper()
-	papers, _, err := b.Ballots.ListPendingPapers(b.Ctx, b.Motion.ID, ballot.PendingFilter{Unchecked: true}, 0, 1000)
+	papers, _, err := b.Ballots.ListPendingPapers(b.Ctx, Clerk, b.Motion.ID, ballot.PendingFilter{Unchecked: true},
+		0, 1000)
 	b.Must(err)
 	for _, p := range papers {
 		_, err := b.Ballots.ConfirmPaper(b.Ctx, Colleague, b.Motion.ID, p.VoterID, 0)

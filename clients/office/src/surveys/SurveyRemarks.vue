@@ -41,9 +41,13 @@ const firstStep = anonymous
 
 const mayRuleOut = session.member!.rights.includes('complaints.conduct')
 
+// The digests of the remarks that the clerk has ticked as being about the community.
+const aboutCommunity = ref<string[]>([])
+
 // The digest makes the server refuse words that have changed since they were shown; the list then shows the new ones.
 const decide = useAction(async ({ property_id, digest }: Schema['SurveysRemark'], outcome: 'case' | 'no_danger') => {
-  const request = { params: { path: { id, property_id: property_id || '-' } }, body: { outcome, digest } }
+  const body = { outcome, digest, about_community: outcome === 'case' && aboutCommunity.value.includes(digest ?? '') }
+  const request = { params: { path: { id, property_id: property_id || '-' } }, body }
   try {
     await want(api.POST('/api/v1/staff/surveys/{id}/remarks/{property_id}', request))
   } finally {
@@ -125,13 +129,18 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
               <span v-if="remark.waiting" class="tag wait">手机作答，未核对</span>
               <span v-if="remark.replaced" class="tag">这份回答已不计入</span>
               <span v-if="remark.unread_key" class="tag wait">没看过</span>
-              <span class="text">{{ remark.words.join('\n') }}</span>
+              <span v-if="remark.secret && !remark.hidden" class="tag late">保密，社区看不到</span>
+              <span class="text" :class="{ soft: remark.hidden }">{{ remark.words.join('\n') }}</span>
             </td>
             <td class="n">
               <RouterLink v-if="remark.complaint_id" class="known" :to="'/complaints/' + remark.complaint_id">
                 已有反映 {{ remark.complaint_number }}
               </RouterLink>
+              <span v-else-if="remark.hidden" class="soft">{{ remark.handled ? '已处理' : '由街道办理' }}</span>
               <template v-else-if="remark.words.length">
+                <label class="about" title="按保密件转给街道，社区不再看到这段话，也不能办理">
+                  <input v-model="aboutCommunity" type="checkbox" :value="remark.digest" /> 反映的是社区
+                </label>
                 <button
                   v-if="remark.task && mayRuleOut"
                   :disabled="decide.busy.value"
@@ -192,6 +201,16 @@ function decideOnce(click: MouseEvent, remark: Schema['SurveysRemark'], outcome:
 .known {
   color: var(--brand);
   text-decoration: underline;
+}
+.about {
+  display: inline;
+  white-space: nowrap;
+}
+.about input {
+  display: inline;
+  width: auto;
+  margin: 0;
+  vertical-align: middle;
 }
 td button {
   margin-left: 8px;
