@@ -116,7 +116,7 @@ func (s *Service) newRedaction(db *gorm.DB, c *model.Complaint, a audience,
 	r.knowsHome = r.knowsHome && !hasOddDoor
 	for { // A case that was split off has the reporter of the original, with all that she wrote there.
 		own, err := s.decryptMatter(c)
-		r.learnFrom(own.words + "\n" + own.summary + "\n" + own.place)
+		r.learnFrom(own.words + "。\n" + own.summary + "。\n" + own.place) // 。 keeps two texts' numbers apart.
 		if err != nil || c.SplitFrom == "" {
 			return r, err
 		}

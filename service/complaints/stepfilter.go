@@ -71,7 +71,7 @@ func (f *stepFilter) learnReporters(db *gorm.DB, denied []model.Complaint) error
 	}
 	for _, one := range denied {
 		r := redactions[one.ID]
-		r.learnFrom(strings.Join(later[one.ID], "\n"))
+		r.learnFrom(strings.Join(later[one.ID], "。\n"))
 		f.hidden.include(r)
 	}
 	f.staff = staffRedaction{redaction: f.hidden}

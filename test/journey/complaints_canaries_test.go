@@ -254,11 +254,12 @@ func (s *canaryStory) wantNoCanary(reader canaryReader, path, text string) {
 // wantStreetReadsAll shows that the canaries are there, and that the sweep would recognise them.
 func (s *canaryStory) wantStreetReadsAll() {
 	for _, c := range s.canaries {
-		page := string(s.Get(s.clerk, cases+c.id).Want(200).Raw)
+		answer := s.Get(s.clerk, cases+c.id).Want(200)
+		page := string(answer.Raw)
 		if !c.personForms.MatchString(page) || !c.doorForms.MatchString(page) {
 			s.t.Errorf("the street does not read the reporter who %s: %s", c.way, page)
 		}
 		wantText(s.t, "secrecy of the reporter who "+c.way,
-			fmt.Sprint(strings.Contains(page, `"secret":true`)), fmt.Sprint(c.secrecy >= keptSecret))
+			fmt.Sprint(answer.At("secret") == true), fmt.Sprint(c.secrecy >= keptSecret))
 	}
 }

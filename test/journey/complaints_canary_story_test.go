@@ -229,7 +229,8 @@ func (s *canaryStory) plantOfficeReports() {
 	speaks := s.addCanary("speaks", keptSecret)
 	voice := s.Upload(speaks.token, "/api/v1/files", "voice.amr", recording(4000)).Want(201).Text("id")
 	s.mark(speaks, s.Post(speaks.token, ownCasesPath, object{"voice_id": voice, "estate_id": s.estate}).Want(201).Text("id"))
-	s.Post(s.clerk, cases+speaks.id+"/summary", object{"text": speaks.fill("{door}{name}家进水，要求保密")}).Want(200)
+	s.Post(s.clerk, cases+speaks.id+"/summary",
+		object{"text": speaks.fill("{door}{name}家进水，电话{number}，要求保密")}).Want(200)
 	s.handOver(speaks)
 }
 
