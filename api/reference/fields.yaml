@@ -691,8 +691,8 @@ schemas:
     street_code: 不传小区时所选街道的代码；都不传则按绑定的房屋，再无则交给第一个街道
     phone: contact 为 phone 时的联系电话，不传则用账号已有的号码
     no_danger: 已询问本人，答复现在没有人处于危险中；同时传 danger 的，以 danger 为准
-    secret: 请为我保密，承办部门看不到姓名、电话和门牌；文字里要求保密的也算
-    about_community: 这是对社区的意见，按保密办理；社区看不到反映人，也不能答复
+    secret: 请为我保密，社区和承办部门看不到姓名、电话和门牌；文字里要求保密的也算
+    about_community: 这是对社区的意见，按保密办理；社区看不到这件事
     lift_plan_id: 业主对这个电梯方案有意见；按邻里纠纷办理，并附上姓名和房号
     property_id: 传 lift_plan_id 时，说的是本人的哪一套房屋
     outside_record_id: 业主对这项线下登记有异议；同样附上姓名和房号
@@ -710,6 +710,7 @@ schemas:
     lift_plan_id: 业主有意见的电梯方案
     outside_record_id: 业主有异议的线下登记
     survey_id: 业主否认代录的那份问卷
+    held_by: 现在由谁办理，street 街道，community 社区，department 部门
     own_case_id: 我的哪一件诉求并入了这一件
     danger_question: 显示应急电话之后，再问反映人的问题
     suspected_danger: 疑似险情：文字提到险情，但本人答复没有危险

@@ -497,7 +497,9 @@ CREATE TABLE complaint_steps (
   actor_name VARCHAR(100) NOT NULL DEFAULT '',
   corrected_at DATETIME(3) NULL,
   typed_office VARCHAR(100) NOT NULL DEFAULT '',
-  withdrawn_at DATETIME(3) NULL
+  withdrawn_at DATETIME(3) NULL,
+  held BOOLEAN NOT NULL DEFAULT FALSE,
+  outward_text TEXT
 );
 CREATE INDEX complaint_steps_kind ON complaint_steps (step, complaint_id);
 CREATE UNIQUE INDEX complaint_steps_number ON complaint_steps (complaint_id, number);
@@ -598,8 +600,12 @@ CREATE TABLE complaints (
   outward_text TEXT,
   outward_place TEXT,
   late_department VARCHAR(32) NOT NULL DEFAULT '',
+  danger_shows_door BOOLEAN NOT NULL DEFAULT FALSE,
+  report_held BOOLEAN NOT NULL DEFAULT FALSE,
+  held_since DATETIME(3) NULL,
   missed_due_at DATETIME(3) NULL
 );
+CREATE INDEX complaints_held ON complaints (held_since, area_code);
 CREATE INDEX complaints_listed ON complaints (area_code, filed_at, id, status, due_at, danger, department_code, category_code, kind, estate_id, building, department_name);
 CREATE INDEX complaints_merged ON complaints (merged_into);
 CREATE INDEX complaints_next ON complaints (next_at);
@@ -611,6 +617,7 @@ CREATE INDEX complaints_open_listed ON complaints (status, area_code, due_at, da
 CREATE INDEX complaints_proposed ON complaints (area_code, filed_at, status, proposed_category, close_category, category_code);
 CREATE INDEX complaints_resident ON complaints (resident_id, filed_at);
 CREATE INDEX complaints_robot ON complaints (robot_after);
+CREATE INDEX complaints_secret ON complaints (secret, area_code);
 CREATE INDEX complaints_split ON complaints (split_from);
 CREATE INDEX complaints_statistics ON complaints (area_code, filed_at, filed_month, department_code, category_code, estate_id, status, due_at, answered_at, days_taken, returns, reopened, stars, call_back, rated_department, late_department);
 CREATE INDEX complaints_ticket ON complaints (ticket);
@@ -1640,7 +1647,8 @@ CREATE TABLE objections (
   due_on VARCHAR(10) NOT NULL,
   at DATETIME(3) NOT NULL,
   due_days INT NOT NULL DEFAULT 5,
-  due_provisional INT NOT NULL DEFAULT 0
+  due_provisional INT NOT NULL DEFAULT 0,
+  phone VARCHAR(400) NOT NULL DEFAULT ''
 );
 CREATE INDEX objections_due ON objections (status, due_on);
 CREATE INDEX objections_notice ON objections (notice_id, status);
@@ -2792,6 +2800,7 @@ CREATE TABLE survey_homes (
   lock_version INT NOT NULL DEFAULT 0,
   danger_at DATETIME(3) NULL,
   is_added BOOLEAN NOT NULL DEFAULT FALSE,
+  is_secret BOOLEAN NOT NULL DEFAULT 0,
   PRIMARY KEY (survey_id, property_id)
 );
 CREATE INDEX survey_homes_danger ON survey_homes (danger_at);
@@ -2819,8 +2828,11 @@ CREATE TABLE survey_remarks (
   survey_id VARCHAR(26) NOT NULL,
   property_id VARCHAR(26) NOT NULL,
   complaint_id VARCHAR(26) NOT NULL,
-  no_danger BOOLEAN NOT NULL
+  no_danger BOOLEAN NOT NULL,
+  danger_at DATETIME(3) NULL,
+  is_secret BOOLEAN NOT NULL DEFAULT 0
 );
+CREATE INDEX survey_remarks_danger ON survey_remarks (danger_at);
 CREATE INDEX survey_remarks_home ON survey_remarks (survey_id, property_id);
 
 CREATE TABLE survey_responses (
@@ -2894,7 +2906,8 @@ CREATE TABLE surveys (
   anonymous_yes_counts BOOLEAN NOT NULL DEFAULT FALSE,
   earlier_papers INT NOT NULL DEFAULT 0,
   has_papers BOOLEAN NOT NULL DEFAULT FALSE,
-  ended_uncounted BOOLEAN NOT NULL DEFAULT FALSE
+  ended_uncounted BOOLEAN NOT NULL DEFAULT FALSE,
+  dangers_raised BOOLEAN NOT NULL DEFAULT 0
 );
 CREATE INDEX surveys_area ON surveys (area_code, created_at);
 CREATE INDEX surveys_audience ON surveys (audience_type, audience_id);

@@ -33,7 +33,7 @@ async function store() {
 <template>
   <FormButton words="登记书面异议" deed="登记" :keep="form" :keep-for="id" :run="store" @open="files = []">
     <label>异议人<input v-model="form.name" required maxlength="50" /></label>
-    <label>电话（可不填）<input v-model="form.phone" type="tel" maxlength="40" autocomplete="off" /></label>
+    <label>电话（选填）<input v-model="form.phone" type="tel" maxlength="40" autocomplete="off" /></label>
     <HomeField v-model="form.property_id" v-model:door="form.door" :estate-id="estateId" optional />
     <DateField v-model="form.on" label="收到日期" :max="dateOf()" required />
     <p class="hint">填了门牌，这一户才计为已读；不在名册里的可不填。</p>
