@@ -28,7 +28,10 @@ const (
 	verdictLife    = 30 * 24 * time.Hour
 )
 
-var errEnoughPlaces = errors.New("files: enough ID numbers found")
+var (
+	errEnoughPlaces   = errors.New("files: enough ID numbers found")
+	errSearchTimedOut = errOfficeLarge.WithDetail("半分钟内没有查完文件里有没有身份证号码。请稍后再试，或者换一个小一些的文件")
+)
 
 // refuseIDNumbers returns ErrIDNumber, with the places in its message, if a Word or Excel file has a resident's ID
 // number anywhere. It refuses a file that it cannot search, or not within half a minute.
@@ -57,6 +60,8 @@ func refuseIDNumbers(ctx context.Context, content []byte) error {
 		return nil
 	case ctx.Err() != nil:
 		return fmt.Errorf("search a document: %w", ctx.Err())
+	case limited.Err() != nil:
+		return errSearchTimedOut
 	case errors.Is(err, workbook.ErrUnreadable):
 		return errOfficeDamaged
 	}
@@ -91,7 +96,11 @@ func (s *Service) FindRefusal(ctx context.Context, f *model.File) (string, error
 	} else if err != nil {
 		return "", err
 	}
-	s.refusals.PutUntil(f.ID, refusal, ticket, s.Now().Add(verdictLife))
+	life := verdictLife
+	if refusal == errSearchTimedOut.Detail { // The server may only have been busy.
+		life = time.Minute
+	}
+	s.refusals.PutUntil(f.ID, refusal, ticket, s.Now().Add(life))
 	return refusal, nil
 }
 

@@ -26,9 +26,9 @@ var DangerWords = map[model.Danger]string{
 var errNoDanger = fault.New(fault.Conflict, ErrStep.Code, "这件诉求现在不是险情，无需解除")
 
 // pickDanger chooses between two kinds of danger (险情). It prefers first, unless first is empty, or is the unspecific
-// InjuryDanger while second is set.
+// InjuryDanger while second is set. An open shaft does not outrank an injury.
 func pickDanger(first, second model.Danger) model.Danger {
-	if first == model.InjuryDanger {
+	if first == model.InjuryDanger && second != model.ShaftDanger {
 		return cmp.Or(second, first)
 	}
 	return cmp.Or(first, second)

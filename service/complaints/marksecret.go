@@ -21,7 +21,12 @@ func (d *runningStep) markSecret(isAboutCommunity bool, words string) error {
 	if c.Secret && !addsCommunity {
 		return nil
 	}
-	if err := d.makeChainSecret(); err != nil {
+	if !c.Secret {
+		if err := d.makeSecret(d.tx, c); err != nil {
+			return err
+		}
+	}
+	if err := d.reloadSecrecy(); err != nil {
 		return err
 	}
 	detail := ""
@@ -42,28 +47,29 @@ func (d *runningStep) markSecret(isAboutCommunity bool, words string) error {
 	return d.saveStep()
 }
 
-// makeChainSecret makes the current case secret. One that it is merged into may turn secret with it, if one was split
-// from the other, so their rows are read again.
-func (d *runningStep) makeChainSecret() error {
-	if d.c.Secret {
-		return nil
-	}
-	if err := d.makeSecret(d.tx, d.c); err != nil {
+// followLaterWish hides the reporter as far as the words of the current step ask.
+func (d *runningStep) followLaterWish() error {
+	if err := d.followWish(d.tx, d.c, d.act.Words); err != nil {
 		return err
 	}
+	return d.reloadSecrecy()
+}
+
+// reloadSecrecy reads again what is hidden in the cases into which the current one is merged. They follow its wish if
+// one was split from the other, and the step may yet store them.
+func (d *runningStep) reloadSecrecy() error {
 	for _, host := range d.chain {
-		if host.Secret {
+		if host.ID == d.c.ID {
 			continue
 		}
 		stored, err := readCase(d.tx, host.ID)
 		if err != nil {
 			return err
 		}
-		if stored.Secret {
-			setSecret(host)
-			host.OutwardText = stored.OutwardText
-			host.OutwardPlace = stored.OutwardPlace
-		}
+		host.Secret = stored.Secret
+		host.Anonymous = stored.Anonymous
+		host.OutwardText = stored.OutwardText
+		host.OutwardPlace = stored.OutwardPlace
 	}
 	return nil
 }

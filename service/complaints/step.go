@@ -416,8 +416,8 @@ ORDER BY number DESC LIMIT 1`, d.c.ID, d.c.Status, model.StepMessage).Scan(&last
 // concerned.
 func (d *runningStep) saveStep() error {
 	c := d.c
-	if isReportersText(c, d.act.Step, d.caller.ID) && asksForSecrecy(d.act.Words) {
-		if err := d.makeChainSecret(); err != nil {
+	if isReportersText(c, d.act.Step, d.caller.ID) {
+		if err := d.followLaterWish(); err != nil {
 			return err
 		}
 	}

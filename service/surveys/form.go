@@ -48,14 +48,15 @@ type MotionTerms struct {
 
 const (
 	carriedHomes  = "p.id IN (%s) AND p.id NOT IN (SELECT h.property_id FROM survey_homes h WHERE h.survey_id = ?)"
-	dropHomes     = "DELETE FROM survey_homes WHERE survey_id = ? AND property_id NOT IN (%s)"
+	dropHomes     = "DELETE FROM survey_homes WHERE survey_id = ? AND danger_at IS NULL AND property_id NOT IN (%s)"
 	dropResponses = "DELETE FROM survey_responses WHERE survey_id = ? AND property_id NOT IN (%s)"
 	countHomes    = "SELECT COUNT(*) FROM survey_homes WHERE survey_id = ?"
+	countOnRoll   = countHomes + " AND property_id IN (%s)"
 )
 
 // FollowMotion keeps a questionnaire that is attached to a ballot (一户一表) in step with the vote. The questionnaire is
 // published with the vote, covers the homes on the voter roll and has the same period. The responses of homes whose
-// ballots no longer count are deleted.
+// ballots no longer count are deleted. A home that leaves the roll keeps its row while a danger in its words is a task.
 func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) error {
 	now := s.Now()
 	v.AudienceType, v.AudienceID, v.AudienceLabel = model.AudienceType(c.Scope), c.ScopeID, c.Label
@@ -70,7 +71,7 @@ func (s *Service) FollowMotion(tx *gorm.DB, v *model.Survey, c MotionTerms) erro
 		tx.Exec(fmt.Sprintf(dropHomes, c.Homes), v.ID, v.MotionID).Error,
 		deleteResponses(tx, v.ID, fmt.Sprintf(dropResponses, c.TakingPart), v.MotionID),
 		tx.Exec(takeHomes+fmt.Sprintf(carriedHomes, c.Homes), v.ID, v.MotionID, v.ID).Error,
-		tx.Raw(countHomes, v.ID).Scan(&v.Base).Error,
+		tx.Raw(fmt.Sprintf(countOnRoll, c.Homes), v.ID, v.MotionID).Scan(&v.Base).Error,
 	)
 	if err != nil {
 		return fmt.Errorf("carry survey %s: %w", v.ID, err)

@@ -134,12 +134,16 @@ func (k *secrets) isHiddenRemark(caller model.Caller, r Remark) bool {
 }
 
 // showRemarks returns a whole list of remarks as the caller may read it. A hidden remark says only whether the street
-// has dealt with it: it has no case, no danger and no task.
+// has dealt with it: it has no case, no danger and no task. A list that holds only dangers leaves it out, because its
+// row would tell who named one.
 func (k *secrets) showRemarks(caller model.Caller, list Remarks) Remarks {
 	if readsSecrets(caller) {
 		return list
 	}
 	all := slices.Clone(list.unsorted)
+	if !isReadByDoor(k.survey) {
+		all = slices.DeleteFunc(all, func(r Remark) bool { return k.isHiddenRemark(caller, r) })
+	}
 	for i, r := range all {
 		if !k.isHiddenRemark(caller, r) {
 			continue

@@ -34,7 +34,7 @@ func TestAConversationReachesBothSidesAndNoNeighbour(t *testing.T) {
 				"Idempotency-Key", "second-tap-0001").Want(201)
 		}
 		d.Get(d.resident, "/api/v1/me/home").Want(200).Lacks(`"do":"reply"`)
-		d.wantCount(d.read(id), "五楼", 1)
+		d.wantCount(d.read(id), `"text":"五楼`, 1)
 		wantCase(d.read(id), "due_at", due, "status", "assigned", "last_message", "resident")
 		for _, token := range []string{d.clerk, water, community} {
 			d.wantCount(d.Get(token, staffAPI+"inbox"), `"case_message"`, 1)

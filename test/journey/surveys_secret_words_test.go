@@ -138,7 +138,7 @@ func TestSecretWordsOnAPollsPaperAreTheStreets(t *testing.T) {
 	eachPollDesk(t, func(t *testing.T, d *remarkDesk) {
 		d.typePaper(0, "oppose", object{"answers": object{"why": "请为我保密", "t": pollGas}}).Want(200)
 		d.wantRemarkTasks("survey_dangers", "1 0")
-		d.list().Has(hiddenRemark).Lacks(pollGas)
+		d.list().Lacks("property_id").Lacks(pollGas)
 		d.Get(d.community, d.path("texts")).Want(200).Lacks(pollGas)
 
 		corrected := object{"reason": "漏录", "answers": object{"why": hiddenRemark, "t": hiddenRemark, "s": "satisfied"}}

@@ -17,7 +17,7 @@ async function write(p, words) {
   await p.tap('下一步：核对')
   await p.sees('打 119')
   await p.tap('交上去')
-  await p.sees('把这件事反映给社区')
+  await p.sees('马上反映这件事')
 }
 
 async function openTask(surveyId, words) {
@@ -59,7 +59,7 @@ test('an anonymous danger is not copied into her report, and one that counts bec
   await p.tap('开始填')
   await write(p, '楼道里有煤气味')
   await savePicture(p.page, 'anonymous-danger')
-  await p.tap('把这件事反映给社区')
+  await p.tap('马上反映这件事')
   await p.tap('我来打字')
   assert.equal(await p.page.locator('textarea:visible').inputValue(), '')
 

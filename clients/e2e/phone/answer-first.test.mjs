@@ -162,7 +162,7 @@ test('a danger in a waiting answer shows whom to call, and can be reported', asy
   await p.page.locator('textarea:visible').fill('燃气管漏气')
   await p.follow('下一步：核对', '交上去')
   await p.reads('danger', '问卷交好了', '先到楼外', '打 119')
-  await p.follow('把这件事反映给社区', '交上去')
+  await p.follow('马上反映这件事', '交上去')
   await p.sees('已经报给社区和街道')
 })
 

@@ -86,7 +86,7 @@ test('a remark that names a danger shows whom to call and becomes a report; anot
   await savePicture(p.page, 'survey-danger-after')
   assert.ok(!(await p.page.getByText('申请给您发送通知').isVisible()), 'nothing covers the numbers')
   assert.equal((await readAnswers()).remarks, '燃气管漏气')
-  await p.tap('把这件事反映给社区')
+  await p.tap('马上反映这件事')
   await p.settled()
   await savePicture(p.page, 'survey-danger-report')
   await p.tap('交上去')
@@ -109,7 +109,7 @@ test('without a connection a remark shows the general numbers, and its danger on
     await route.continue()
   })
   await p.tap('再试一次')
-  for (const words of ['问卷交好了', '把这件事反映给社区']) await p.sees(words)
+  for (const words of ['问卷交好了', '马上反映这件事']) await p.sees(words)
 })
 
 test('the long survey takes 15 taps from the home screen and back, and its scale fits one screen', async (t) => {

@@ -24,11 +24,14 @@ const publish = (id: string) => send(() => api.POST('/api/v1/staff/notices/{id}/
 /** Finds the estate's newest notice that says the same, drafted or published. */
 async function findTwin(page: EstatePage, draft: NoticeDraft): Promise<Listed | undefined> {
   const timeOf = (instant?: string): number => (instant ? Date.parse(instant) : 0)
+  const listPhones = (phones: string[] = []): string => [...phones].sort().join()
   for (const listed of page.notices.filter((n) => n.title === draft.title && n.status !== 'withdrawn')) {
     const n = await send(() => api.GET('/api/v1/staff/notices/{id}', byId(listed.id)))
     const hasSamePeriod = timeOf(n.from) === timeOf(draft.from) && timeOf(n.until) === timeOf(draft.until)
     const isToAll = n.audience.id === page.estate.id && !n.building_ids
-    if (n.body === draft.body && n.kind === draft.kind && isToAll && hasSamePeriod) return listed
+    const hasSamePhones = listPhones(n.agreed_phones) === listPhones(draft.agreed_phones)
+    const isSameText = n.body === draft.body && n.kind === draft.kind
+    if (isSameText && isToAll && hasSamePeriod && hasSamePhones) return listed
   }
   return undefined
 }

@@ -48,6 +48,7 @@ const refresh = () => Promise.all([objections.refresh(), notice.refresh()])
         <h2>修改后的正文 <small>{{ n.revision.title }}</small></h2>
         <p v-if="n.revision.from"><b>{{ formatTimes(n.revision) }}</b></p>
         <TypedText :text="n.revision.body" />
+        <p v-if="n.revision.agreed_phones?.length" class="told">这些业主的手机号勾了“本人同意公开”，更正后完整显示：{{ n.revision.agreed_phones.join('、') }}</p>
       </section>
       <UnreleasedNote />
       <p v-for="w in n.warnings?.filter((w) => ['glyph_missing', 'id_number', 'owner_phone', 'file_withheld'].includes(w.code))" :key="w.message" class="told">{{ w.message }}</p>

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useAction } from '../api/action'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
@@ -9,6 +9,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageTurner from '../parts/PageTurner.vue'
 import StepCard from '../steps/StepCard.vue'
+import { summary } from '../today/summary'
 import { count } from '../words'
 import { nameDoor, unitOf, type Survey } from './survey'
 
@@ -22,6 +23,10 @@ const { data, failed, refresh } = useQuery(() => {
   const params = { path: { id }, query: { page: page.value, page_size: SIZE } }
   return want(api.GET('/api/v1/staff/surveys/{id}/remarks', { params }))
 })
+watch(
+  () => summary.value?.survey_dangers,
+  (now = 0, before = now) => now > before && refresh(),
+)
 const graded = computed(() => data.value?.graded && questions.find((q) => q.code === data.value!.graded))
 
 const title = computed((): string => {

@@ -37,18 +37,21 @@ export function followSummary(): void {
   const route = useRoute()
   const isOnToday = (): boolean => route.path === '/today'
   let needsBadges = !isOnToday() && route.path !== '/' // which is about to redirect
-  const { data, refresh } = useQuery(() =>
-    want(api.GET('/api/v1/staff/todo/summary', { params: { query: { dangers_only: !needsBadges } } })),
-  )
+  const { data, refresh } = useQuery(() => {
+    const query = { dangers_only: !needsBadges }
+    needsBadges = false // If their count fails or is slow, the next request must not wait for it too.
+    return want(api.GET('/api/v1/staff/todo/summary', { params: { query } }))
+  })
   watch(data, (loaded) => {
     summary.value = loaded
-    if (!loaded?.badges) return
-    needsBadges = false
-    storeBadges(loaded.badges)
+    if (loaded?.badges) storeBadges(loaded.badges)
   })
 
   function poll(): void {
-    if (!isOnToday() && Date.now() - countedAt > BADGES_EVERY) needsBadges = true
+    if (!isOnToday() && Date.now() - countedAt > BADGES_EVERY) {
+      needsBadges = true
+      countedAt = Date.now()
+    }
     if (!session.ended) void refresh()
   }
   usePolling(poll, DANGERS_EVERY)

@@ -15,7 +15,7 @@ const props = defineProps<{
 const emit = defineEmits<{ report: []; dismiss: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
-const why = '您写的事可能有危险，' + (props.anonymous ? '匿名问卷截止前没有人看。' : '问卷不一定马上有人看。')
+const why = '您写的事可能有危险，' + (props.anonymous ? '匿名问卷里的话不一定有人看。' : '问卷不一定马上有人看。')
 const advice = computed(() => adviceFor(props.danger.kind))
 </script>
 <template>
@@ -26,7 +26,7 @@ const advice = computed(() => adviceFor(props.danger.kind))
     <button class="more" @click="emit('dismiss')">没有危险，不用反映 ›</button>
     <template #foot>
       <view v-if="anonymous" class="say">反映不匿名，问卷里的话不带过去</view>
-      <button class="do" @click="emit('report')">把这件事反映给社区</button>
+      <button class="do" @click="emit('report')">马上反映这件事</button>
     </template>
   </Screen>
 </template>
