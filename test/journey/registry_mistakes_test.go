@@ -189,7 +189,7 @@ func TestMistakenAnswerOfACaseAndTheErasureOfItsHistory(t *testing.T) {
 		s.Get(s.Department("construction_group", apitest.Street), staffRoot+answer+"/corrections").Want(404)
 		s.Get(owner, "/api/v1/inbox").Want(200).Lacks("回话改了")
 		s.correctAs(water, answer, object{"text": "台阶已修好", "files": ""}).Want(204)
-		s.Get(water, staffRoot+answer+"/corrections").Want(200).Lacks("1990000")
+		s.Get(water, staffRoot+answer+"/corrections").Want(200).Has("请打19900000001") // its own words
 		s.Get(owner, "/api/v1/"+of("complaints")).Want(200).Has("台阶已修好", "corrected_at")
 		s.Get(owner, "/api/v1/inbox").Want(200).Has("回话改了")
 		s.Get(owner, "/api/v1/"+of("complaints")+"/files/"+wrong).Want(404)
