@@ -261,7 +261,7 @@ func (s *Service) setFiler(tx *gorm.DB, caller model.Caller, c *model.Complaint,
 		c.Anonymous = f.remark != nil
 	}
 	isSecret := f.Secret || slices.ContainsFunc([]string{f.Words, f.Place, f.Name}, asksForSecrecy)
-	if isSecret || f.Channel == model.ByHotline { // Nobody may have been asked whether it is about the community.
+	if isSecret || caller.Kind == model.StaffSession { // She may not have been asked whether it is about the community.
 		c.AboutCommunity = c.AboutCommunity || complaint.AccusesCommunity(f.Words)
 	}
 	if isSecret || c.AboutCommunity {

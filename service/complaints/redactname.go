@@ -16,6 +16,8 @@ const (
 		`来话|来函|致电|呼叫|呼入|主叫|咨询|[报爆]料|报[警案告事]|上报|发帖|提问|委托|代理)[人者]|服务对象|(?:诉求|投诉|来电|反映)方|事主|` +
 		`落款|署名|签名|签字|姓名|名字`
 	selfLabels = `本人|我本人|我是|我叫|我系|名叫|市民|居民|业主|住户|户主|房主|产权人|租户|租客|群众|网友|网民|村民|用户|客户|—{2}|-{2}`
+	// kinLabels introduce a member of the reporter's family, whose name gives her away as her own does.
+	kinLabels = `儿子|女儿|儿媳妇?|女婿|老伴|丈夫|老公|妻子|老婆|爱人|孙子|孙女|外孙女?|父亲|母亲|我[爸妈哥姐弟妹]{1,2}`
 	// afterName matches the words that typically follow a person's name in a report.
 	afterName = `反映|反应|投诉|举报|来电|来访|致电|表示|要求|电话|手机|[家现居]?住|[称说是系的]`
 	nameEnd   = `(?:\P{Han}|$)`
@@ -26,9 +28,10 @@ var (
 	// firmLabel matches a label that is almost always followed by a name, such as 反映人：. That name need not have a
 	// common surname.
 	firmLabel = regexp.MustCompile(`(?:(?:` + signerLabels + `)\s*[:：]|我叫|名叫|(?:姓名|名字)[是叫]?)[\s　]*`)
-	anyLabel  = regexp.MustCompile(`(?:` + signerLabels + `|` + selfLabels + `)(?:代表)?(?:名?叫|[是系为])?[\s　:：,，(（]*`)
-	ownPlace  = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{1,20}?的`)
-	ownDoor   = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{0,20}[0-9][室号]?`)
+	anyLabel  = regexp.MustCompile(`(?:` + signerLabels + `|` + selfLabels + `|` + kinLabels + `)` +
+		`(?:代表)?(?:名?叫|[是系为])?[\s　:：,，(（]*`)
+	ownPlace = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{1,20}?的`)
+	ownDoor  = regexp.MustCompile(`(?:我是|本人[是系])[^，,。]{0,20}[0-9][室号]?`)
 
 	anyName = regexp.MustCompile(`^(\p{Han}{2,3}?)(?:` + afterName + `|` + nameEnd + `)`)
 	// nameForms match a person's name at the start of a text, so that it can be masked. They are tried in order, and the

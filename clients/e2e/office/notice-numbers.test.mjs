@@ -31,7 +31,7 @@ test('the clerk sees which numbers are masked', async (t) => {
     const clipboardData = new DataTransfer()
     clipboardData.setData('text/html', html)
     editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }))
-  }, `<p>楼长${AGREED}，住户${HIDDEN}，施工方${CONTRACTOR}。<a href="https://example.invalid/a">报名</a></p><p>签名：<u>　　　　</u></p>`)
+  }, `<p>楼长${AGREED}，住户${HIDDEN}，施工方${CONTRACTOR}。<a href="https://example.invalid/a">报名</a></p><p>签名：<u>\u3000\u3000\u3000\u3000</u></p>`)
   await page.getByLabel(AGREED + ' 本人同意公开').check()
   assert.equal(await page.getByRole('group', { name: '业主的手机号' }).getByRole('checkbox').count(), 2)
   await inspect(page, 'numbers-ticks')

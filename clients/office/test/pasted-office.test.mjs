@@ -231,7 +231,7 @@ check({
   ],
   'underlined spaces are blanks, however they are underlined': [
     `<style>.font5{text-decoration:underline}</style><p>房号：<u><span>${spaces(4)}</span></u>姓名：<span
-    style="text-decoration:underline">　　　</span>电话：<font class=font5>${spaces(40)}</font></p>
+    style="text-decoration:underline">\u3000\u3000\u3000</span>电话：<font class=font5>${spaces(40)}</font></p>
     <p>签名：<span style='mso-tab-count:1 lined'>&nbsp;&nbsp;&nbsp; </span>每户<u>${spaces(2)}300${spaces(2)}</u>元</p>`,
     ['房号：____姓名：______电话：' + '_'.repeat(20), '签名：____每户__300__元'],
   ],

@@ -21,6 +21,9 @@ var (
 	// 骨折[三个月], 倒在[门口的垃圾].
 	notAnEvent = regexp.MustCompile(`^([去来人]?过([^去来程道路]|$)|的[^很厉不好满头]|了?[0-9一两二三四五六几半多]+个?多?[年月]|` +
 		`.{0,2}[去来面口边上]的[^上里下中内边旁了井坑沟池塘河洞道]*$|[以之]后)`)
+	// dumpedBefore matches a text up to a 倒了 that means "dumped": it is about rubbish, and says that somebody did it
+	// again, as in 楼道的垃圾才扫干净，他又[倒了].
+	dumpedBefore = regexp.MustCompile(`(?:垃圾|渣土|[脏污泔]水|剩[饭菜]|一堆).*(?:他|她|他们|她们|有人|那家|楼上)[又还再]$`)
 	// writtenDate matches a year, a month or a day.
 	writtenDate = regexp.MustCompile(`(?:(\d{4})年)?(\d{1,2})月(\d{1,2})|\d{4}年|[\d一二三四五六七八九十腊正]月`)
 )
@@ -30,7 +33,7 @@ func (l *passage) findInjury() (danger, bool) {
 	r := l.findWords(injuries())
 	for _, state := range r.found[r.lists["@harm"]] {
 		m := r.newMention("injury", state)
-		if !m.isToldAsEvent() || m.isUnreal() || m.isOldHarm() || !m.hasVictim() {
+		if !m.isToldAsEvent() || m.isUnreal() || m.isOldHarm() || m.isDumping() || !m.hasVictim() {
 			continue
 		}
 		for _, t := range r.rankTerms() {
@@ -40,6 +43,11 @@ func (l *passage) findInjury() (danger, bool) {
 		}
 	}
 	return danger{}, false
+}
+
+// isDumping reports whether the mention is a 倒了 that means "dumped", and not "collapsed".
+func (m mention) isDumping() bool {
+	return m.textAt(m.state) == "倒了" && dumpedBefore.MatchString(m.textAt(span{0, m.state.start}))
 }
 
 // isWordOf reports whether the word at the given position belongs to the named keyword group.

@@ -50,3 +50,14 @@ func TestABlockedStairwayIsStillAMatterOfFireSafety(t *testing.T) {
 		}
 	}
 }
+
+func TestSomebodyWhoDumpsAgainHasNotCollapsed(t *testing.T) {
+	for text, isDanger := range map[string]bool{
+		"楼道的垃圾才扫干净，楼上姓马的今天早上他又倒了。": false, "我门口还有一堆，我儿子看见他又倒了": false, "脏水刚冲完，她又倒了": false,
+		"我爸刚扶起来，他又倒了": true, "楼道有垃圾，老人下楼摔倒了": true, "老伴去丢垃圾，他又倒了，没反应了": true,
+	} {
+		if first, _ := (labelled{text: text}).judge(); (first.Danger != "") != isDanger {
+			t.Errorf("%s: got %+v", text, first)
+		}
+	}
+}

@@ -111,7 +111,7 @@ async function changed() {
       <template v-if="c">
         <p class="soft">{{ c.number }}　{{ placeOf(c) }}　{{ c.anonymous ? sayHidden(c) : c.contact_masked }} <span v-if="c.secret" class="tag late">保密</span> <span v-if="c.callable" class="tag done">可以打电话</span> <span v-if="c.about_community" class="tag note">对社区的意见</span> <span v-if="c.lift_plan_id" class="tag note">对电梯方案的意见</span></p>
         <h2 class="words">{{ c.summary || c.text }} <span v-if="c.summary" class="tag note">工作人员记录</span> <span class="tag wait">{{ CODES.complaint_status[c.status] }}</span> <span v-if="c.danger" class="tag late">险情：{{ CODES.danger[c.danger] }}</span> <span v-if="c.me_too" class="tag note">{{ c.me_too }} 位邻居也遇到</span></h2>
-        <ReporterHomes v-if="c.reporter_homes" :homes="c.reporter_homes" :is-hidden="c.secret" />
+        <ReporterHomes v-if="c.reporter_homes" :homes="c.reporter_homes" />
         <p v-if="running && c.danger && c.hides_door" class="told">
           这个险情不是本人或街道提出的，本人门牌仍然隐去。
           <button v-if="c.actions.includes('pass-on')" class="link" @click="begin('mark-danger')">确认是险情，给出门牌</button>

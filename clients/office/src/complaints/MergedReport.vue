@@ -27,7 +27,7 @@ const conversation = computed(() =>
     <p class="said">
       {{ report.summary || report.text }} <span v-if="report.summary" class="tag note">工作人员记录</span>
     </p>
-    <ReporterHomes v-if="report.reporter_homes" :homes="report.reporter_homes" :is-hidden="report.secret" />
+    <ReporterHomes v-if="report.reporter_homes" :homes="report.reporter_homes" />
     <OutwardNote v-if="report.outward_text !== undefined" :report="report" @changed="$emit('changed')" />
     <ReportFiles :id="report.id" :files="report.files" />
     <CaseHistory v-if="conversation.length" :id="report.id" :steps="conversation" />

@@ -12,7 +12,7 @@ const place = defineModel<string>('place')
     部门{{ isSecret ? '、社区' : '' }}和交办单用这两项代替原话。认得出的{{
       isSecret ? '姓名、电话和本人门牌' : '姓名和电话'
     }}已隐去，请再看一遍。
-    <template v-if="isSecret">事情就在本人家里的，可以写上门牌。</template>
+    <template v-if="isSecret">楼层、年龄这类能认出本人的话请删去；事情就在本人家里的，可以写上门牌。</template>
     照片和录音原样转交。
   </p>
 </template>

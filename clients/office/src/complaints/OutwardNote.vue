@@ -8,6 +8,7 @@ const props = defineProps<{ report: Report }>()
 const emit = defineEmits<{ changed: [] }>()
 const isOpened = ref(false)
 const version = computed(() => JSON.stringify(props.report.outward_additions))
+const passed = computed(() => props.report.outward_additions?.filter((addition) => !addition.held))
 
 function finish(): void {
   isOpened.value = false
@@ -24,8 +25,9 @@ function finish(): void {
     @close="isOpened = false"
   />
   <p v-else class="soft outward">
-    {{ report.secret ? '部门和社区' : '部门' }}看到的：{{ report.report_held ? '没有转交' : report.outward_text
+    {{ report.secret && !report.about_community ? '部门和社区' : '部门' }}看到的：{{ report.report_held ? '没有转交' : report.outward_text
     }}{{ !report.report_held && report.outward_place ? `（${report.outward_place}）` : '' }}
+    <span v-for="addition in passed" :key="addition.step_id">补充：{{ addition.outward_text }}</span>
     <button class="link" @click="isOpened = true">修改对外文字</button>
   </p>
 </template>
@@ -35,5 +37,8 @@ function finish(): void {
   margin-bottom: 12px;
   white-space: pre-wrap;
   overflow-wrap: anywhere;
+}
+span {
+  display: block;
 }
 </style>

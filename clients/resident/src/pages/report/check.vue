@@ -228,7 +228,7 @@ const openCase = () => replaceBy('report/case', { id: filed.value?.id, fresh: '1
       </button>
       <button class="do calm" @click="take">拍张照片</button>
     </view>
-    <ChoiceButton :label="aboutCommunity" note="只交给街道，社区看不到这件事" many :on="report.aboutCommunity" @choose="toggle('aboutCommunity')" />
+    <ChoiceButton :label="aboutCommunity" note="社区看不到这件事" many :on="report.aboutCommunity" @choose="toggle('aboutCommunity')" />
     <template v-if="like.length">
       <view class="part">{{ sameThing }}</view>
       <view class="paper list first">

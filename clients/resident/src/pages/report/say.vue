@@ -24,9 +24,9 @@ async function photograph() {
 </script>
 <template>
   <Screen v-if="findWaiting('report')" title="反映问题" who="上一件发出去，才能说下一件"><UnsentCards /></Screen>
-  <Screen v-else title="反映问题" who="反映问题" :aloud="['出了什么事？', '说本地话也行，社区的人会听录音。', words, '拍张照片', '我来打字']">
+  <Screen v-else title="反映问题" who="反映问题" :aloud="['出了什么事？', '说本地话也行，工作人员会听录音。', words, '拍张照片', '我来打字']">
     <view class="ask">出了什么事？</view>
-    <view :class="['lead', voiceTrouble ? 'now' : '']">{{ voiceTrouble || '说本地话也行，社区的人会听录音。' }}</view>
+    <view :class="['lead', voiceTrouble ? 'now' : '']">{{ voiceTrouble || '说本地话也行，工作人员会听录音。' }}</view>
     <button class="do speak" aria-live="polite" @click="say">{{ words }}</button>
     <button class="do calm snap" @click="photograph">{{ shrinking ? '正在处理照片' : '拍张照片' }}</button>
     <button class="do calm type" @click="go('report/check')">我来打字</button>
