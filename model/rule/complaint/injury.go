@@ -23,7 +23,8 @@ var (
 		`.{0,2}[去来面口边上]的[^上里下中内边旁了井坑沟池塘河洞道]*$|[以之]后)`)
 	// dumpedBefore matches a text up to a 倒了 that means "dumped": it is about rubbish, and says that somebody did it
 	// again, as in 楼道的垃圾才扫干净，他又[倒了].
-	dumpedBefore = regexp.MustCompile(`(?:垃圾|渣土|[脏污泔]水|剩[饭菜]|一堆).*(?:他|她|他们|她们|有人|那家|楼上)[又还再]$`)
+	dumpedBefore   = regexp.MustCompile(`(?:垃圾|渣土|[脏污泔]水|剩[饭菜]|一堆).*(?:他|她|他们|她们|有人|那家|楼上)[又还再]$`)
+	signOfCollapse = regexp.MustCompile(`没有?反应|[不没]动|[起爬站]不|[叫喊]不[醒应]|[昏晕]|血|救|扶|喘|抽|病|老伴|我[爸妈]|120`)
 	// writtenDate matches a year, a month or a day.
 	writtenDate = regexp.MustCompile(`(?:(\d{4})年)?(\d{1,2})月(\d{1,2})|\d{4}年|[\d一二三四五六七八九十腊正]月`)
 )
@@ -47,7 +48,8 @@ func (l *passage) findInjury() (danger, bool) {
 
 // isDumping reports whether the mention is a 倒了 that means "dumped", and not "collapsed".
 func (m mention) isDumping() bool {
-	return m.textAt(m.state) == "倒了" && dumpedBefore.MatchString(m.textAt(span{0, m.state.start}))
+	isAboutRubbish := dumpedBefore.MatchString(m.textAt(span{0, m.state.start}))
+	return m.textAt(m.state) == "倒了" && isAboutRubbish && !signOfCollapse.MatchString(string(m.text))
 }
 
 // isWordOf reports whether the word at the given position belongs to the named keyword group.

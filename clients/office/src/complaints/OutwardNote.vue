@@ -25,7 +25,8 @@ function finish(): void {
     @close="isOpened = false"
   />
   <p v-else class="soft outward">
-    {{ report.secret && !report.about_community ? '部门和社区' : '部门' }}看到的：{{ report.report_held ? '没有转交' : report.outward_text
+    {{ report.secret && !report.about_community ? '部门和社区' : '部门' }}看到的：{{
+      report.report_held ? '没有转交' : report.outward_text
     }}{{ !report.report_held && report.outward_place ? `（${report.outward_place}）` : '' }}
     <span v-for="addition in passed" :key="addition.step_id">补充：{{ addition.outward_text }}</span>
     <button class="link" @click="isOpened = true">修改对外文字</button>

@@ -66,7 +66,13 @@ const unlisted = computed((): number => props.page.objections.total - props.page
       <p class="said" :class="{ brief: isBrief }">{{ one.text }}</p>
       <span class="soft">{{ one.source }}</span>
       <RouterLink v-if="one.link" :to="one.link">查看</RouterLink>
-      <CorrectButton v-else-if="one.link === ''" :id="one.id" of="lift-hearings" :name="one.text" @corrected="$emit('changed')" />
+      <CorrectButton
+        v-else-if="one.link === ''"
+        :id="one.id"
+        of="lift-hearings"
+        :name="one.text"
+        @corrected="$emit('changed')"
+      />
     </div>
     <p v-if="unlisted && !isBrief" class="hint">较早的 {{ unlisted }} 件在投诉列表中。</p>
   </section>

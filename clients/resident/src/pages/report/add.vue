@@ -79,7 +79,12 @@ function showFiled(updated: Case) {
     :estate="data?.estate_id"
     @done="goBack"
   />
-  <Screen v-else-if="data" :title="title" :who="data.secret ? '街道先看，急事直接转' : '邻居看不到这些话'" :aloud="[heading, asked?.said ?? '', text]">
+  <Screen
+    v-else-if="data"
+    :title="title"
+    :who="data.secret ? '街道先看，急事直接转' : '邻居看不到这些话'"
+    :aloud="[heading, asked?.said ?? '', text]"
+  >
     <view class="ask">{{ heading }}</view>
     <view v-if="asked" class="lead plain text">{{ asked.by }}：{{ asked.said }}</view>
     <view class="field">
