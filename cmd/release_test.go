@@ -364,7 +364,9 @@ var intendedDifferences = map[string]string{
 
 	`^c0571d2 .*/complaints/.* \.actions has (4 items, and had 3|2 items, and had 1)$`: "direct answers, and messages in merged cases",
 
-	`^(c0571d2|325ca88|719b96f) .*/complaints/.* \.actions has (5 items, and had [34]|6 items, and had 5)$`: "absorb",
+	`/staff/complaints/\w+ \.actions has `: "absorb, mark-secret and pass-on",
+
+	`/staff/notices/\w+ \.households_read is 1, and was 0$`: "the home that objected counts as a reader",
 
 	`^c0571d2 .*/projects/.* \.steps\.links\.satisfaction is <nil>`: "the street's survey counts for each estate",
 

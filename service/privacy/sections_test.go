@@ -18,7 +18,7 @@ func listAllKinds() []dataKind { return slices.Concat(dataKinds, homeKinds, []da
 func TestEveryKindAndColumnOfTheCopyHasAChineseName(t *testing.T) {
 	// These columns are removed from the copy, or shown as a part of another line.
 	indirect := append([]string{"home_id", "owned_at", "owned_since", "ending_id", "share_den", "items", "marks",
-		"content"}, formColumns...)
+		"content", "notice_id"}, formColumns...)
 	args := map[string]any{"id": "", "now": time.Now(), "numbers": []string{""}, "homes": []string{""}}
 	dbtest.Each(t, func(t *testing.T, db *store.DB) {
 		for _, kind := range listAllKinds() {
