@@ -204,7 +204,7 @@ func (q *caseQuery) matchWork(caller model.Caller, work Work, now time.Time) {
 	}
 	if work == WorkHeld {
 		q.index = "complaints_held"
-		q.where("? AND "+hasWordsToPassOn, caller.Role == model.RoleStreet, openStates(), openStates())
+		q.where("? AND "+hasHeldWords, caller.Role == model.RoleStreet, openStates(), openStates())
 		return
 	}
 	states := openStates()

@@ -25,9 +25,9 @@ const stepOutward vault.Field = "complaint_step.outward_text"
 // heldText is what everybody but the street reads in place of held words.
 const heldText = "（保密件，这段话街道还没有转交）"
 
-// hasWordsToPassOn is the SQL condition that the street has held words of case c to pass on. The task rests while
+// hasHeldWords is the SQL condition that the street has held words of case c to pass on. The task rests while
 // nobody works on the case. Both parameters are the open states.
-const hasWordsToPassOn = `c.held_since IS NOT NULL AND (c.status IN ? OR EXISTS (SELECT 1 FROM complaints h
+const hasHeldWords = `c.held_since IS NOT NULL AND (c.status IN ? OR EXISTS (SELECT 1 FROM complaints h
 WHERE h.id = c.merged_into AND (h.status IN ? OR h.status = 'merged')))`
 
 // holdWords holds the text of the current step if a secret reporter wrote it. That is a task for the street, unless the

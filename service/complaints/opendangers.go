@@ -18,8 +18,8 @@ type OpenDangers struct {
 }
 
 // isUnaccepted is the SQL condition that nobody has taken up the danger of case c: it is in a state before its
-// acceptance, or no member of staff has acted since a step that raised the alarm. Its parameters are those states, those
-// steps, and the kind of actor that staff are.
+// acceptance, or no member of staff has acted since a step that raised the alarm. Its parameters are those states,
+// those steps, and the kind of actor that staff are.
 const isUnaccepted = `(c.status IN ? OR EXISTS (SELECT 1 FROM complaint_steps alarm
 WHERE alarm.complaint_id = c.id AND alarm.step IN ? AND NOT EXISTS (SELECT 1 FROM complaint_steps later
 WHERE later.complaint_id = c.id AND later.number > alarm.number AND later.actor_kind = ?)))`
@@ -27,8 +27,8 @@ WHERE later.complaint_id = c.id AND later.number > alarm.number AND later.actor_
 // alarmSteps are the steps after which a danger needs attention again, whatever the state of its case.
 var alarmSteps = []complaint.Step{model.StepMarkDanger, complaint.Reopen, complaint.Return}
 
-// listUnacceptedStates returns the states in which the caller's office sees a case as not accepted. A department accepts
-// a case by taking it (签收).
+// listUnacceptedStates returns the states in which the caller's office sees a case as not accepted. A department
+// accepts a case by taking it (签收).
 func listUnacceptedStates(caller model.Caller) []complaint.State {
 	if caller.Role == model.RoleDepartment {
 		return []complaint.State{complaint.Submitted, complaint.Accepted, complaint.Assigned}

@@ -68,8 +68,8 @@ const (
 	longestDottedName = 14
 )
 
-// FindOwnerNames returns the names of the listed owners of some estates that occur in a text, the longest first. It looks
-// each run of characters up by its HMAC, so its cost does not grow with the estates.
+// FindOwnerNames returns the names of the listed owners of some estates that occur in a text, the longest first. It
+// looks each run of characters up by its HMAC, so its cost does not grow with the estates.
 func FindOwnerNames(db *gorm.DB, v *vault.Vault, estateIDs []string, text string) (names []string, _ error) {
 	candidates := map[string]string{}
 	for _, run := range hanRun.FindAllString(text, -1) {

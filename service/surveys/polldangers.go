@@ -130,7 +130,8 @@ func (s *Service) NoteWaitingDanger(tx *gorm.DB, motionID string, f FilledForm) 
 // BackfillPollDangers is a data upgrade that creates the tasks for the dangers in the questionnaires of polls that are
 // running or ended within model.LateAnswerDays.
 func (s *Service) BackfillPollDangers(ctx context.Context) error {
-	const query = "SELECT * FROM surveys WHERE motion_id <> '' AND stage = 'published' AND COALESCE(closed_at, closes_at) > ?"
+	const query = `SELECT * FROM surveys WHERE motion_id <> '' AND stage = 'published'
+AND COALESCE(closed_at, closes_at) > ?`
 	recent, err := store.All[*model.Survey](s.DB.Read(ctx), "the questionnaires of recent polls", query,
 		s.Now().AddDate(0, 0, -model.LateAnswerDays))
 	if err != nil {

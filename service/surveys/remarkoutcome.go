@@ -39,20 +39,27 @@ type RemarkDecision struct {
 	AboutCommunity bool `json:"about_community,omitempty" doc:"for the outcome case: the remark is about the community, so the case is secret and the community never opens it"`
 }
 
+// check refuses a decision that does not fit the survey, or that is not the caller's to make.
+func (d RemarkDecision) check(caller model.Caller, v *model.Survey, home string) error {
+	switch {
+	case !listsRemarks(v) || v.Anonymous != (home == ""):
+		return errNotByDoor
+	case v.Anonymous && d.Digest == "":
+		return fault.InvalidField("body.digest", "匿名问卷没有门牌，请指明是哪一条留言")
+	case d.Outcome != "case" && !caller.May(model.ConductCases):
+		return errStreetMustRuleOut
+	}
+	return nil
+}
+
 // DecideRemark turns a home's survey remark into a case (转为反映) by calling file, or records that it is no danger (不是险情).
 // It returns the id of the remark's case, if any. Repeating a decision changes nothing. In an anonymous survey home must
 // be empty, and the digest names the remark. Only the street decides on a secret remark, or learns its case again.
 func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
 	file func(*gorm.DB, Remark) (string, error)) (string, error) {
 	isCase := d.Outcome == "case"
-	if !listsRemarks(v) || v.Anonymous != (home == "") {
-		return "", errNotByDoor
-	}
-	if v.Anonymous && d.Digest == "" {
-		return "", fault.InvalidField("body.digest", "匿名问卷没有门牌，请指明是哪一条留言")
-	}
-	if !isCase && !caller.May(model.ConductCases) {
-		return "", errStreetMustRuleOut
+	if err := d.check(caller, v, home); err != nil {
+		return "", err
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (string, error) {
 		remarks, outcomes, err := s.lockRemarks(tx, v, home)

@@ -159,7 +159,8 @@ func (s *Service) readRemarks(db *gorm.DB, v *model.Survey, home string) (Remark
 // grade. It also returns a Remark without text for every home that has not responded. An unverified resident's
 // undecided answer is included only if it mentions a danger (险情), and a replaced one only if its words were unread.
 // A non-empty home limits the result to that home.
-func (s *Service) readWritten(db *gorm.DB, v *model.Survey, home string, questions []opinion.Question) ([]Remark, error) {
+func (s *Service) readWritten(db *gorm.DB, v *model.Survey, home string,
+	questions []opinion.Question) ([]Remark, error) {
 	waiting, err := s.ReadWaiting(db, v)
 	if err != nil {
 		return nil, err
