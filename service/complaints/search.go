@@ -73,7 +73,8 @@ func (s *Service) searchTexts(db *gorm.DB, caller model.Caller, q *caseQuery, wo
 	conversations := map[string]string{}
 	// CROSS JOIN makes SQLite begin with the few messages.
 	selectMessages := "SELECT c.id, s.words, COALESCE(s.outward_text, '') FROM complaint_steps s " +
-		"CROSS JOIN complaints c WHERE s.step = 'message' AND c.id = s.complaint_id AND " + strings.Join(q.conditions, " AND ")
+		"CROSS JOIN complaints c WHERE s.step = 'message' AND c.id = s.complaint_id AND " +
+		strings.Join(q.conditions, " AND ")
 	err := s.scanTexts(db.Raw(selectMessages, q.args...), []vault.Field{stepWords, stepOutward},
 		func(id, text string) { conversations[id] += text })
 	if err != nil {

@@ -24,7 +24,7 @@ const publish = (id: string) => send(() => api.POST('/api/v1/staff/notices/{id}/
 /** Finds the estate's newest notice that says the same, drafted or published. */
 async function findTwin(page: EstatePage, draft: NoticeDraft): Promise<Listed | undefined> {
   const timeOf = (instant?: string): number => (instant ? Date.parse(instant) : 0)
-  const listPhones = (phones: string[] = []): string => [...phones].sort().join()
+  const listPhones = (phones?: string[] | null): string => [...(phones ?? [])].sort().join()
   for (const listed of page.notices.filter((n) => n.title === draft.title && n.status !== 'withdrawn')) {
     const n = await send(() => api.GET('/api/v1/staff/notices/{id}', byId(listed.id)))
     const hasSamePeriod = timeOf(n.from) === timeOf(draft.from) && timeOf(n.until) === timeOf(draft.until)
