@@ -76,8 +76,8 @@ func (s *Service) RaiseAnonymousDangers(ctx context.Context) error {
 	return nil
 }
 
-// raiseDangersOf creates a task for each undecided danger in an anonymous survey that has its result. A task stores only
-// an HMAC of the words, and the present time.
+// raiseDangersOf creates a task for each undecided danger in an anonymous survey that has its result. A task stores
+// only an HMAC of the words, and the present time.
 func (s *Service) raiseDangersOf(ctx context.Context, v *model.Survey) error {
 	list, k, err := s.readRemarksAndSecrets(s.DB.Read(ctx), v) // The answers no longer change, so this needs no lock.
 	if err != nil {

@@ -52,8 +52,8 @@ func (s *Service) noteDanger(tx *gorm.DB, v *model.Survey, home, authorID string
 }
 
 // raiseTask creates the task for a home's remark about a danger, unless staff have already dealt with the same text, or
-// the text can be linked to a recent complaint (诉求) from its author. The task is stored in survey_homes rather than with
-// the response, so it remains if the response is later replaced or rejected.
+// the text can be linked to a recent complaint (诉求) from its author. The task is stored in survey_homes rather than
+// with the response, so it remains if the response is later replaced or rejected.
 func (s *Service) raiseTask(tx *gorm.DB, surveyID string, r Remark) error {
 	if err := s.lockHome(tx, surveyID, r.PropertyID); err != nil {
 		return err

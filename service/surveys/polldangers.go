@@ -29,7 +29,7 @@ type formAuthor struct {
 	IsOwnersPaper    bool
 }
 
-// readPollDangers returns a Remark for each different danger that a home wrote in a poll's questionnaire, also on a form
+// readPollDangers returns a Remark for each distinct danger that a home wrote in a poll's questionnaire, also on a form
 // that waits for a clerk or no longer counts. Like readWritten, it also returns a Remark without text for every home. A
 // non-empty home limits the result to that home.
 func (s *Service) readPollDangers(db *gorm.DB, v *model.Survey, home string,

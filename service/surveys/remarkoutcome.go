@@ -53,8 +53,8 @@ func (d RemarkDecision) check(caller model.Caller, v *model.Survey, home string)
 }
 
 // DecideRemark turns a home's survey remark into a case (转为反映) by calling file, or records that it is no danger (不是险情).
-// It returns the id of the remark's case, if any. Repeating a decision changes nothing. In an anonymous survey home must
-// be empty, and the digest names the remark. Only the street decides on a secret remark, or learns its case again.
+// It returns the id of the remark's case, if any. Repeating a decision changes nothing. In an anonymous survey home
+// must be empty, and the digest names the remark. Only the street decides on a secret remark, or learns its case again.
 func (s *Service) DecideRemark(ctx context.Context, caller model.Caller, v *model.Survey, home string, d RemarkDecision,
 	file func(*gorm.DB, Remark) (string, error)) (string, error) {
 	isCase := d.Outcome == "case"

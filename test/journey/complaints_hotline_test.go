@@ -76,7 +76,7 @@ func TestTicketsOfTheHotlineAreFiledOnce(t *testing.T) {
 			t.Errorf("%v found by the ticket", n)
 		}
 		s.steps(s.clerk, got.Text("items", 0, "id"), "accept", "assign", "take")
-		h.Post(s.clerk, cases+got.Text("items", 0, "id")+"/answer", map[string]any{"text": "灯已修好，师傅 19900001234"}).Want(200)
+		h.Post(s.clerk, cases+got.Text("items", 0, "id")+"/answer", map[string]any{"text": "灯已修好，师傅 19900000999"}).Want(200)
 		s.exported(got.Text("items", 0, "number"))
 	})
 }
@@ -90,7 +90,7 @@ func (s *street) exported(number string) {
 	apitest.Check(t, err)
 	rows, err := book.GetRows("诉求件")
 	apitest.Check(t, err)
-	if len(rows) != 2 || rows[1][0] != "BJ-1" || rows[1][1] != number || rows[1][12] != "灯已修好，师傅 19900001234" ||
+	if len(rows) != 2 || rows[1][0] != "BJ-1" || rows[1][1] != number || rows[1][12] != "灯已修好，师傅 19900000999" ||
 		rows[1][8] != "已答复，待评价" {
 		t.Errorf("%q", rows)
 	}
