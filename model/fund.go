@@ -175,6 +175,8 @@ type Voucher struct {
 
 	SaidPaidOn quantity.Date // the day of the resident's report of payment (我交了) that this receipt settles
 	AboveShare quantity.Fen  // the part of a receipt that exceeded what was open of the home's lift share
+
+	CompensatedID string // for a lift's expense: the home whose compensation it pays out
 }
 
 // MostRoundedUp is the largest excess over a lift share that counts as rounding up. It can be refunded like any other,

@@ -23,6 +23,7 @@ type LiftIntent struct {
 	// EndingID is the ID of the change record (变更登记), such as a sale, through which the author of this opinion lost the
 	// home. If it is set, the opinion no longer counts.
 	EndingID string
+	NotedBy  string // the clerk who noted the wish for the home; ResidentID is then empty
 	At       time.Time
 
 	Declined map[string]int `gorm:"serializer:json"` // for each plan ID, the version whose share the owner declined to pay
@@ -132,7 +133,8 @@ type ClauseEdition int
 const (
 	FirstEdition   ClauseEdition = 1
 	OverrunEdition ClauseEdition = 2 // adds a clause on overruns and a missing subsidy
-	NewestEdition                = OverrunEdition
+	AdvanceEdition ClauseEdition = 3 // adds a clause on who advances the subsidy
+	NewestEdition                = AdvanceEdition
 )
 
 // LiftJoining describes what a version of a lift plan inherits from earlier versions. It is set only for a version that
@@ -181,7 +183,18 @@ type LiftTerms struct {
 	Works      LiftWorks `json:",omitzero"`
 	Clauses    []string  `json:",omitempty"` // extra clauses that the office adds to the agreement
 	DrawingIDs []string  `json:",omitempty"` // uploads, in the order in which they are shown
+	AdvancedBy Advancer  `json:",omitempty"` // empty if the plan does not say
+	WholeYuan  bool      `json:",omitempty"` // each computed share and advance is a whole number of yuan
 }
+
+// Advancer is who pays a lift's subsidy in advance (垫付), since it usually arrives after the lift is registered.
+type Advancer string
+
+// The parties that can advance a lift's subsidy.
+const (
+	AdvancedByHomes Advancer = "homes"
+	AdvancedByFirm  Advancer = "firm"
+)
 
 // LiftWorks describes the planned construction of a lift in free text.
 type LiftWorks struct{ Place, Size, Drawings, Supplier string }
@@ -224,11 +237,20 @@ type LiftShare struct {
 	Tenure       Tenure
 	Joins        bool
 	Weight       int64
-	Fen          quantity.Fen
+	Fen          quantity.Fen // net of the subsidy
 	Yearly       quantity.Fen
 	Compensation quantity.Fen
 	Occupied     bool
+	// Advance is the part of the subsidy that the home pays first and gets back when the subsidy arrives. A zero is left
+	// out of the JSON, so that the digests of plans without an advance do not depend on this field.
+	Advance quantity.Fen `json:",omitempty"`
 }
+
+// Bill returns what the home signs for and is asked to pay: its share, and its part of a subsidy that the homes advance.
+func (s *LiftShare) Bill() quantity.Fen { return s.Fen + s.Advance }
+
+// Pays reports whether the home has anything to pay.
+func (s *LiftShare) Pays() bool { return s.Bill() > 0 }
 
 // LiftSignature is one home's declaration on one version of a lift plan. The home signs the cost agreement, consents to
 // the lift occupying part of its property (专有部分), or withdraws either. A confirmed row is never deleted. The latest

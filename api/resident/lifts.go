@@ -193,7 +193,9 @@ type VariantBody struct {
 	Joins   bool            `json:"joins"`
 	Reason  string          `json:"reason" doc:"a sentence that explains the home's share"`
 	Yearly  quantity.Fen    `json:"yearly_fen"`
-	Back    quantity.Fen    `json:"compensation_fen" doc:"the compensation that the home receives"`
+
+	Compensation quantity.Fen `json:"compensation_fen" doc:"the compensation that the home receives"`
+	Advance      quantity.Fen `json:"back_fen" example:"1960800" doc:"the part of the subsidy that the home pays on top of share_fen, and gets back when the subsidy arrives"`
 }
 
 type myShareBody struct {
@@ -243,7 +245,7 @@ func newVariantBody(m lifts.OwnShare) VariantBody {
 		ToShare: m.As.ToShare, Share: m.Share.Fen,
 		Floor: m.Share.Floor, Area: m.Share.Area,
 		Joins: m.Share.Joins, Reason: m.Reason,
-		Yearly: m.Share.Yearly, Back: m.Share.Compensation,
+		Yearly: m.Share.Yearly, Compensation: m.Share.Compensation, Advance: m.Share.Advance,
 	}
 }
 

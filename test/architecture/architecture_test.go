@@ -231,7 +231,8 @@ var owners = map[string]string{
 	"service/outside":  "outside_records",
 	"internal/upgrade": "data_upgrades",
 	"service/lifts": `lift_campaigns lift_hearings lift_intents lift_plan_versions lift_plans lift_presets
-		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals`,
+		lift_revisions lift_shares lift_signatures lift_steps lift_withdrawals
+		lift_requests lift_organisers lift_trials lift_compensations`,
 	"service/doorcode":         "door_codes",
 	"service/support/messages": "consent_entries resident_tidings template_consents",
 	"service/notices": `broadcasts meeting_attendees meetings notice_postings notice_reads notice_revisions

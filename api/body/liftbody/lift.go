@@ -33,6 +33,9 @@ type LiftTermsBody struct {
 	Works        *LiftWorksBody      `json:"works,omitempty" doc:"the description of the lift to be built; changing it creates a new version of the plan"`
 	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"additional clauses that are signed as part of the agreement, at most 500 characters each"`
 	DrawingIDs   []string            `json:"drawing_ids,omitempty" maxItems:"9" doc:"the file ids of the uploaded drawings (pictures or PDFs); changing them creates a new version. In a revision, omit the field to keep them, or send [] to remove them"`
+
+	AdvancedBy model.Advancer `json:"advanced_by,omitempty" enum:"homes,firm" example:"homes" doc:"who pays the subsidy in advance. With homes, each paying home is billed its share_fen and its back_fen. Omitted, the agreement does not say; ignored without a subsidy"`
+	WholeYuan  bool           `json:"whole_yuan,omitempty" example:"true" doc:"whether the computed shares and advances are whole yuan; the amounts to divide must then be whole yuan too"`
 }
 
 // LiftWorksBody describes the lift to be built: its location, size, drawings and supplier.
@@ -87,7 +90,7 @@ const mostCoefficient = 100_000
 // Terms validates the body and converts it to the terms of a lift plan.
 func (b *LiftTermsBody) Terms() (model.LiftTerms, error) {
 	t := model.LiftTerms{Bill: share.Bill{Cost: b.Cost, Compensation: b.Compensation,
-		Other: b.Other}, DrawingIDs: b.DrawingIDs}
+		Other: b.Other}, DrawingIDs: b.DrawingIDs, AdvancedBy: b.AdvancedBy, WholeYuan: b.WholeYuan}
 	var err error
 	if t.Bill.Subsidy, err = b.Subsidy.toSubsidy(); err != nil {
 		return t, err
@@ -277,6 +280,8 @@ type LiftShareBody struct {
 	Yearly       quantity.Fen   `json:"yearly_fen"`
 	Compensation quantity.Fen   `json:"compensation_fen"`
 	Occupied     bool           `json:"occupied"`
+
+	Advance quantity.Fen `json:"back_fen" example:"1960800" doc:"the part of the subsidy that the home pays on top of share_fen, and gets back when the subsidy arrives; 0 unless advanced_by is homes"`
 }
 
 // LiftPlan converts a lift plan to its response body.
@@ -299,7 +304,7 @@ func LiftShare(s model.LiftShare) LiftShareBody {
 	return LiftShareBody{
 		PropertyID: s.PropertyID, Label: s.Label, Floor: floor, Area: s.Area, Joins: s.Joins, Weight: s.Weight,
 		Fen:    s.Fen,
-		Yearly: s.Yearly, Compensation: s.Compensation, Occupied: s.Occupied,
+		Yearly: s.Yearly, Compensation: s.Compensation, Occupied: s.Occupied, Advance: s.Advance,
 	}
 }
 
@@ -308,6 +313,7 @@ func liftTerms(v *model.LiftPlanVersion) LiftTermsBody {
 	b := LiftTermsBody{
 		Title: v.Title, Cost: t.Bill.Cost, Compensation: t.Bill.Compensation, Other: t.Bill.Other,
 		Subsidy: subsidyOf(t.Bill.Subsidy), Sharing: SharingOf(t.Sharing), Clauses: t.Clauses, DrawingIDs: t.DrawingIDs,
+		AdvancedBy: t.AdvancedBy, WholeYuan: t.WholeYuan,
 	}
 	if t.Works != (model.LiftWorks{}) {
 		b.Works = new(LiftWorksBody(t.Works))

@@ -52,6 +52,7 @@ type BallotLift struct {
 	Homes    int          `json:"homes" doc:"the number of the voter's homes that the plan lists"`
 
 	Compensation quantity.Fen `json:"compensation_fen,omitempty" doc:"the compensation that the voter's homes receive, in fen" example:"1000000"`
+	Advance      quantity.Fen `json:"back_fen,omitempty" doc:"the part of the subsidy that the voter's homes pay on top of share_fen, and get back when the subsidy arrives" example:"1960800"`
 	SharesHidden bool         `json:"shares_hidden,omitempty" doc:"true if the shares are hidden because the caller is a tenant; share_fen is then 0, whatever the home pays" example:"true"`
 
 	Place    string   `json:"place,omitempty" doc:"the location of the lift"`
@@ -72,6 +73,7 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 		for _, s := range l.Shares {
 			if homes[s.PropertyID] {
 				all[i].Share += s.Fen
+				all[i].Advance += s.Advance
 				all[i].Compensation += s.Compensation
 				all[i].Homes++
 				concerned[l.MotionID] = true
@@ -84,6 +86,7 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 // HideShare clears the share and compensation of the voter's homes, and sets SharesHidden.
 func (l *BallotLift) HideShare() {
 	l.Share = 0
+	l.Advance = 0
 	l.Compensation = 0
 	l.SharesHidden = true
 }
