@@ -438,6 +438,8 @@ schemas:
     own: 由我提出，可以撤回
   BallotLift:
     compensation_fen: 我的房屋合计获得的补偿，分
+    back_fen: 我的房屋在 share_fen 之外先垫的补贴，补贴到账后退回，分
+    advanced_by: 补贴到账以前由谁垫付
     shares_hidden: 租客看不到本户的分摊，share_fen 为 0
     place: 电梯装在哪里
     size: 规格和停靠站

@@ -124,7 +124,7 @@ func (h *handlers) listLiftSteps(ctx context.Context, v reporting.LiftVariant, h
 		return steps, nil
 	}
 	sign := newLiftStep(v, model.LiftAgreement, home.PropertyID)
-	sign.Amount = own.Share.Fen
+	sign.Amount = own.Share.Bill()
 	settled, err := h.Lifts.SettledPart(ctx, v.Plan, home.PropertyID)
 	if settled != nil {
 		sign.Amount = min(sign.Amount, *settled)

@@ -15,7 +15,7 @@ import (
 func (h *handlers) readShareQuestion(ctx context.Context, state *lifts.State, propertyID string,
 	relation model.Relation) (answer funds.LiftAnswer, mayAnswer bool, _ error) {
 	own := state.Plan.Share(propertyID)
-	if relation != model.RelationOwner || own == nil || own.Fen == 0 || state.HasEnded() {
+	if relation != model.RelationOwner || own == nil || !own.Pays() || state.HasEnded() {
 		return answer, false, nil
 	}
 	answers, err := h.Funds.ReadLiftAnswers(ctx, api.Caller(ctx), state, propertyID)
@@ -45,10 +45,18 @@ func (h *handlers) listShareQuestion(ctx context.Context, variants []reporting.L
 		if !mayAnswer || answer.WillPay != "" || len(steps) > 0 {
 			continue
 		}
-		share := v.Plan.Share(home.PropertyID).Fen
-		steps = append(steps, nextStep{Code: stepAnswerShare, Title: "装电梯，您家愿意出" + share.Words() + "吗？",
-			Topic: "加装电梯", Detail: v.Plan.As.Title, Button: "去说愿不愿意", TargetID: v.Plan.Plan.ID,
-			PropertyID: home.PropertyID, Amount: share})
+		steps = append(steps, newShareQuestion(v.Plan, home.PropertyID))
 	}
 	return steps, nil
+}
+
+func newShareQuestion(p *lifts.Plan, propertyID string) nextStep {
+	own := p.Share(propertyID)
+	step := nextStep{Code: stepAnswerShare, Title: "装电梯，您家愿意出" + own.Bill().Words() + "吗？", Topic: "加装电梯",
+		Detail: p.As.Title, Button: "去说愿不愿意", TargetID: p.Plan.ID, PropertyID: propertyID, Amount: own.Bill()}
+	if own.Advance > 0 {
+		step.Title = "装电梯，您家愿意先交" + own.Bill().Words() + "吗？"
+		step.Detail = "补贴到了退回" + own.Advance.Words()
+	}
+	return step
 }

@@ -528,6 +528,9 @@ func worksWords() map[string]WordList {
 		"lift_grant": listOf([]word[share.SubsidyMethod]{
 			{share.NoGrant, "没有补贴"}, {share.FixedGrant, "固定金额"}, {share.PercentGrant, "按造价的比例"},
 		}),
+		"lift_advancer": listOf([]word[model.Advancer]{
+			{model.AdvancedByHomes, "各户先垫"}, {model.AdvancedByFirm, "施工单位垫"},
+		}),
 		"lift_step":     wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }),
 		"management":    sortWords(projects.ManagementWords, model.ManagementModes...),
 		"member_office": sortWords(committees.OfficeWords, committees.Offices...),

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -29,6 +30,7 @@ type LiftPaper struct {
 	Items                              []LiftItem
 	Cost, Compensation, Subsidy, Other quantity.Fen
 	ToShare                            quantity.Fen
+	AdvancedBy                         model.Advancer // empty if there is no subsidy, or the plan does not say
 	YearlyUnknown                      bool
 	Sharing                            string
 	FloorParts                         string   // the sentence on each floor's share, if costs are first divided by floor
@@ -50,6 +52,7 @@ type LiftHome struct {
 	Joins                     bool
 	Weight                    string
 	Fen, Yearly, Compensation quantity.Fen
+	Advance                   quantity.Fen // the part of the subsidy that the home pays on top of Fen
 	Occupied, Organisation    bool
 	SignedOn                  quantity.Date // empty until the home has signed
 	SignedVersion             int           // the earlier version whose signature is still valid; otherwise 0
@@ -79,6 +82,10 @@ func (p LiftPaper) drawAgreedSums(s surface) {
 	s.drawHeading("分摊办法和各户出资")
 	s.drawParagraph(p.Sharing + "分摊。楼层为入口以上的自然楼层。" + p.FloorParts + "各户出资如下：")
 	s.drawTable(p.shareTable())
+	if p.AdvancedBy == model.AdvancedByHomes {
+		s.drawParagraph(advanceLead)
+		s.drawTable(p.advanceTable())
+	}
 	if p.YearlyUnknown {
 		s.drawParagraph("每年的运行费用尚未估算，不含在以上出资中。")
 	}
@@ -210,7 +217,13 @@ func LiftShares(w io.Writer, p LiftPaper, from model.Provenance) error {
 		if p.FloorParts != "" {
 			s.drawParagraph(p.FloorParts)
 		}
-		s.tableAndEnd(p.shareTable(), closingBlock{
+		last := p.shareTable()
+		if p.AdvancedBy == model.AdvancedByHomes {
+			s.drawTable(last)
+			s.drawParagraph(advanceLead)
+			last = p.advanceTable()
+		}
+		s.tableAndEnd(last, closingBlock{
 			words: []string{"楼层为入口以上的自然楼层。各户出资合计等于由出资各户分摊的总额，尾差按最大余额法分到各户。",
 				lapseWords, p.fingerprint(), provenanceText(from)},
 			offices: []string{"制表", "复核"},
@@ -239,6 +252,9 @@ func LiftSharesBook(w io.Writer, p LiftPaper, from model.Provenance) error {
 	}
 	t.addRow("合计", "", "", "", "", yuan(sum.Fen), p.yearlyCell(sum.Yearly), yuan(sum.Compensation), "")
 	t.finishSheet()
+	if p.AdvancedBy == model.AdvancedByHomes {
+		p.writeAdvanceSheet(b)
+	}
 	t = b.newSheet("概算", Head{"项目", 50}, Head{"金额（元）", 18})
 	for _, item := range slices.Concat(p.Items, p.sums()) {
 		t.addRow(item.Name, yuan(item.Fen))
@@ -285,7 +301,7 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 func LiftSignatures(w io.Writer, p LiftPaper) error {
 	return p.writePaper(w, "加装电梯费用分摊协议签字表", func(s *sheet) {
 		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
-			fact{"分摊总额", p.ToShare.String() + " 元"})
+			fact{"分摊总额", p.ToShare.String() + " 元"}, p.advanceFact())
 		read := fmt.Sprintf("本户已阅读第 %d 版《加装电梯费用分摊协议》", p.Version)
 		if len(p.Clauses) > 0 {
 			read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
@@ -293,8 +309,13 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 		if p.hasOverrunClause() {
 			read += "，知悉其中关于超支和补贴不足的约定"
 		}
+		amount := "出资（元）"
+		if p.AdvancedBy == model.AdvancedByHomes {
+			read += "，知悉下列金额含垫付的补贴"
+			amount = "先交（元）"
+		}
 		s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
-		t := table{columns: []column{{"房屋", 4, flushLeft}, {"出资（元）", 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
+		t := table{columns: []column{{"房屋", 4, flushLeft}, {amount, 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
 			{"日期", 2.6, centred}}}
 		for _, h := range p.Homes {
 			sign, on := "\n", ""
@@ -309,12 +330,12 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 				sign = "（单位产权，须盖章）\n"
 			case !h.Joins:
 				sign = "（不参加）"
-			case h.Fen == 0:
+			case h.bill() == 0:
 				sign = "（不出资）\n"
 			}
-			t.rows = append(t.rows, []string{h.Label, h.Fen.String(), sign, on})
+			t.rows = append(t.rows, []string{h.Label, h.bill().String(), sign, on})
 		}
-		t.rows = append(t.rows, []string{"合计", p.ToShare.String(), "", ""})
+		t.rows = append(t.rows, []string{"合计", slicex.Sum(p.Homes, LiftHome.bill).String(), "", ""})
 		s.tableAndEnd(t, closingBlock{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
 	})
 }

@@ -33,6 +33,9 @@ func (p LiftPaper) agreementClauses() []string {
 	if p.hasOverrunClause() {
 		clauses = append(clauses, overrunClause)
 	}
+	if p.AdvancedBy != "" {
+		clauses = append(clauses, advanceClauses[p.AdvancedBy])
+	}
 	var occupied []string
 	for _, h := range p.Homes {
 		if h.Occupied {

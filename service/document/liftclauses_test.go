@@ -19,6 +19,10 @@ const (
 5. 低层住户的补偿见补偿清单，从所筹款项中支付。
 6. 因本协议发生争议的，先协商，或者由居民委员会、街道调解；不成的，向人民法院起诉。
 `
+	signedOverrun = "7. 方案列有财政补贴的，补贴在电梯使用登记后才拨付，金额以主管部门核定为准。" +
+		"实际费用超出概算，或者补贴没有拨付、没有拨足的，差额经结算按各户出资比例分摊；" +
+		"超过本户签署金额的部分，须经本户另行同意，同意以前不算欠款。" +
+		"费用有结余，或者补贴在结算以后到账的，按同一比例结算，退还各户多交的款项。\n"
 	signedEnding = `下列房屋的专有部分被占用，须经其产权人单独书面同意：101。
 四、签署和生效
 认缴是意向，签署本版协议后生效；表决未通过、方案变更或条件未满足即自动失效。
@@ -28,15 +32,18 @@ const (
 
 var signedEditions = map[model.ClauseEdition]string{
 	1: signedClauses + "7. " + signedEnding,
-	2: signedClauses + "7. 方案列有财政补贴的，补贴在电梯使用登记后才拨付，金额以主管部门核定为准。" +
-		"实际费用超出概算，或者补贴没有拨付、没有拨足的，差额经结算按各户出资比例分摊；" +
-		"超过本户签署金额的部分，须经本户另行同意，同意以前不算欠款。" +
-		"费用有结余，或者补贴在结算以后到账的，按同一比例结算，退还各户多交的款项。\n8. " + signedEnding,
+	2: signedClauses + signedOverrun + "8. " + signedEnding,
+	3: signedClauses + signedOverrun + "8. 财政补贴到账以前，由出资各户按出资比例垫付，与出资一并缴纳；" +
+		"本户签署金额为出资与垫付之和。补贴到账以后，经结算退还各户；补贴没有拨付、没有拨足，或者实际费用超出概算的，" +
+		"差额先从应退的垫付款中扣除。\n9. " + signedEnding,
 }
 
 func TestEveryEditionKeepsItsWords(t *testing.T) {
 	for edition := model.FirstEdition; edition <= model.NewestEdition; edition++ {
 		p := LiftPaper{Edition: edition, Digest: "9f3c", Homes: []LiftHome{{Label: "101", Occupied: true}}}
+		if edition == model.AdvanceEdition {
+			p.AdvancedBy = model.AdvancedByHomes
+		}
 		var terms []string
 		for _, block := range TranscribeAgreement(p) {
 			if block.IsTerm {
@@ -65,6 +72,12 @@ func TestThePlainLinesSayOnlyWhatTheTextSays(t *testing.T) {
 	}{
 		{"the second edition says who bears a missing subsidy", LiftPaper{Edition: 2, Subsidy: 1}, payer,
 			[]string{yearly, "补贴 已经减掉，装好登记后才发；没发够，会请各家补", overrun, sale}},
+		{"a home that advances the subsidy reads what comes back",
+			LiftPaper{Edition: 3, Subsidy: 1, AdvancedBy: model.AdvancedByHomes},
+			LiftHome{Joins: true, Fen: 1, Advance: 19_608_00, Yearly: 736_84},
+			[]string{yearly, "补贴 您家先垫19,608元，到了退回；没发够就少退", "超支 先从要退的钱里扣；不够再补，要您再同意", sale}},
+		{"a firm's advance is named", LiftPaper{Edition: 3, Subsidy: 1, AdvancedBy: model.AdvancedByFirm}, payer,
+			[]string{yearly, "补贴 已经减掉，施工单位先垫；没发够，会请各家补", overrun, sale}},
 		{"the first edition promises nothing about more money", LiftPaper{Edition: 1, Subsidy: 1}, payer,
 			[]string{yearly, "补贴 已经减掉，装好登记后才发；发多少，由主管部门定", "超支 协议正文没有写怎么办", sale}},
 		{"a plan without subsidy or estimate says so", LiftPaper{Edition: 2, YearlyUnknown: true},

@@ -40,7 +40,7 @@ AND ` + isNotRetracted + " AND NOT " + isOthersSheet,
 	// The + keeps SQLite from looking up every one of @homes again for each of them.
 	"lift_signatures": `SELECT CASE g.kind WHEN 'agreement' THEN 'signature' ELSE 'consent' END AS kind, g.id,
 l.estate_id, g.property_id, x.label, v.title, g.plan_id, g.signed_on AS day, g.at, g.resident_id, g.entered_by,
-CASE WHEN g.kind = 'agreement' AND g.accept THEN x.fen ELSE 0 END AS amount, g.confirmed_by AS checked_by,
+CASE WHEN g.kind = 'agreement' AND g.accept THEN x.fen + x.advance ELSE 0 END AS amount, g.confirmed_by AS checked_by,
 g.id AS paper_id, g.sheet_id, 1 AS needs_owner, 1 AS counts,
 g.sheet_id <> '' AND EXISTS (SELECT 1 FROM lift_signatures o WHERE o.plan_id = g.plan_id AND o.sheet_id = g.sheet_id
   AND o.property_id <> g.property_id) AS shares_paper

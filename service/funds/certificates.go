@@ -201,16 +201,17 @@ func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Vouche
 
 // certifiedShare returns the home's share of a lift's cost (分摊额) to print on a contribution certificate (出资证明). While a
 // final settlement (结算) is in effect, this is the settled share, capped at the larger of what the home agreed to pay
-// and what it has paid. Otherwise it is the share in the version of the lift plan that the home pays under.
+// and what it has paid. Otherwise it is the share in the version of the lift plan that the home pays under. It
+// never includes a subsidy that the home advances.
 func certifiedShare(state *planState, group []*contribution) quantity.Fen {
 	for _, c := range group {
 		if line := c.pledge.Standing.Settled; line != nil {
-			return line.committed()
+			return line.committed() - c.pledge.Standing.Settlement.findOpenAdvance(line)
 		}
 	}
 	home := group[0].pledge.PropertyID
 	if state.PaysEarlier(home) {
 		return state.Earlier.Plan.Share(home).Fen
 	}
-	return state.shareOf(home)
+	return state.shareOf(home).Fen
 }

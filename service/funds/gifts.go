@@ -17,7 +17,7 @@ func isGift(p *model.Pledge, parts []model.PledgePart, state *planState) bool {
 		return !slices.ContainsFunc(parts, func(part model.PledgePart) bool { return part.Source != source })
 	}
 	if p.PurposeType == model.ForLift {
-		return state.shareOf(p.PropertyID) == 0 || allFrom(model.Donation)
+		return !state.shareOf(p.PropertyID).Pays() || allFrom(model.Donation)
 	}
 	return !allFrom(model.MaintenanceFund)
 }

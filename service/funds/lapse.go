@@ -126,7 +126,7 @@ func (s *Service) FollowShares(tx *gorm.DB, p *lifts.Plan) (changed bool, _ erro
 		for _, old := range slices.DeleteFunc(all, func(old earlierPledge) bool {
 			return old.IsGift() || old.Lapse != "" || old.Stage == model.PledgeWithdrawn
 		}) {
-			lowered, err := old.setShare(tx, own.Fen)
+			lowered, err := old.setShare(tx, own.Bill())
 			if err != nil {
 				return false, err
 			}

@@ -165,8 +165,8 @@ func (a *LiftAccount) addGiver(p *PledgeView) *party {
 func (a *LiftAccount) groupPledges() map[string]*party {
 	if a.agreed != nil {
 		for _, own := range a.agreed.Shares {
-			if own.Fen > 0 {
-				a.addParty(settle.Party{ID: own.PropertyID, Share: own.Fen}, own.Label)
+			if own.Pays() {
+				a.addParty(settle.Party{ID: own.PropertyID, Share: own.Bill(), Advance: own.Advance}, own.Label)
 			}
 		}
 	}

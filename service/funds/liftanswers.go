@@ -132,7 +132,7 @@ func (s *Service) NoteLiftDecline(ctx context.Context, caller model.Caller, of *
 			return err
 		}
 		share := state.Plan.Share(propertyID)
-		if share == nil || share.Fen == 0 {
+		if share == nil || !share.Pays() {
 			return ErrHomeNotAsked
 		}
 		answers, err := s.readOwnLiftAnswers(tx, caller, state, []string{propertyID})
@@ -144,7 +144,7 @@ func (s *Service) NoteLiftDecline(ctx context.Context, caller model.Caller, of *
 		}
 		plan := state.Plan.Plan.AuditObject()
 		err = s.StoreDeclineNote(ctx, tx, caller, DeclineNote{Subject: plan, PlanVersion: version,
-			PropertyID: propertyID, IsDeclined: isDeclined, Refusal: "装电梯不愿意出" + share.Fen.Words()})
+			PropertyID: propertyID, IsDeclined: isDeclined, Refusal: "装电梯不愿意出" + share.Bill().Words()})
 		if err != nil {
 			return err
 		}

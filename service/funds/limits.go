@@ -76,7 +76,7 @@ func (s *Service) checkWithinCost(tx *gorm.DB, p *PledgeView, state *planState) 
 	if state == nil {
 		return nil
 	}
-	most := max(state.Plan.As.Terms.Bill.Cost, state.shareOf(p.PropertyID))
+	most := max(state.Plan.As.Terms.Bill.Cost, state.shareOf(p.PropertyID).Bill())
 	if sumParts(p.Parts) <= most {
 		return nil
 	}
@@ -101,7 +101,7 @@ func checkWithinShare(tx *gorm.DB, p *PledgeView, part model.PledgePart, state *
 	if err != nil {
 		return err
 	}
-	if share := state.shareOf(p.PropertyID); others+part.Amount > share {
+	if share := state.shareOf(p.PropertyID).Fen; others+part.Amount > share {
 		return ErrAboveShare.WithExtra("at_most_fen", int64(max(share-others, 0)))
 	}
 	return nil

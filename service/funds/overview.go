@@ -32,7 +32,7 @@ HAVING SUM(CASE WHEN l.kind = 'receipt' THEN l.debit - l.credit ELSE 0 END) > 0 
 	// not ended. The caller must check that.
 	whereNotLapsed = ` AND (p.plan_version = ? OR p.property_id = '') AND (p.least_homes IS NULL OR p.least_homes <= ?)
 AND p.lapse = '' AND (p.most IS NULL OR p.most >= COALESCE(
-(SELECT s.fen FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version
+(SELECT s.fen + s.advance FROM lift_shares s WHERE s.plan_id = p.purpose_id AND s.version = p.plan_version
 AND s.property_id = p.property_id), 0))`
 )
 

@@ -226,7 +226,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 		return err
 	}
 	own := p.Share(signed.PropertyID)
-	if own.Fen == 0 {
+	if !own.Pays() {
 		return nil // The home has no share, so any gift that it makes is unaffected.
 	}
 	row := s.newPledge(purpose, Draft{Contributor: model.Household, PropertyID: signed.PropertyID},
@@ -254,7 +254,7 @@ func (s *Service) FollowSignature(tx *gorm.DB, p *lifts.Plan, signed *model.Lift
 		out.ID, out.CreatedAt, out.DueOn = old.ID, old.CreatedAt, old.DueOn
 		out.SaidPaidOn = old.SaidPaidOn
 	}
-	out.Parts = old.spreadShare(own.Fen)
+	out.Parts = old.spreadShare(own.Bill())
 	if err := s.writePledge(tx, out, before >= 0); err != nil {
 		return err
 	}

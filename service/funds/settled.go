@@ -28,6 +28,22 @@ type Settlement struct {
 	IsReshared    bool            // the shares have changed since, for example because a home has joined
 }
 
+// findOpenAdvance returns how much of a home's part is a subsidy that it advances, because none had arrived when the
+// settlement was computed.
+func (s *Settlement) findOpenAdvance(line *SettledLine) quantity.Fen {
+	if sumSubsidy(s.Basis) > 0 {
+		return 0
+	}
+	return min(line.Advance, line.committed())
+}
+
+// sumSubsidy returns the treasury's money that a lift has received and not given back.
+func sumSubsidy(a settle.Account) quantity.Fen {
+	return slicex.Sum(a.Parties, func(p settle.Party) quantity.Fen {
+		return min(p.Received[string(model.Fiscal)], p.Money())
+	})
+}
+
 // SettledLine is the result of a lift's settlement (结算) for one home or outside contributor.
 type SettledLine struct {
 	settle.Party
@@ -224,13 +240,17 @@ func (a *LiftAccount) replaceShares(basis *settle.Account) bool {
 	difference := quantity.Fen(0)
 	for _, p := range a.parties {
 		if p.Share > 0 {
-			parties, difference = append(parties, settle.Party{ID: p.ID, Share: p.Share}), difference+p.Share
+			parties = append(parties, settle.Party{ID: p.ID, Share: p.Share, Advance: p.Advance})
+			difference += p.Share
 		}
 	}
 	for _, then := range basis.Parties {
-		difference, then.Share = difference-then.Share, 0
+		difference -= then.Share
+		then.Share = 0
+		then.Advance = 0
 		if i := slices.IndexFunc(parties, func(p settle.Party) bool { return p.ID == then.ID }); i >= 0 {
 			then.Share = parties[i].Share
+			then.Advance = parties[i].Advance
 			parties[i] = then
 		} else {
 			parties = append(parties, then)

@@ -138,14 +138,12 @@ func (s *planState) refuseEnded() error {
 	return s.RefuseEnded()
 }
 
-func (s *planState) shareOf(propertyID string) quantity.Fen {
+// shareOf returns a home's share in the plan's current version, which is empty if the home has none.
+func (s *planState) shareOf(propertyID string) *model.LiftShare {
 	if s == nil {
-		return 0
+		return &model.LiftShare{}
 	}
-	if h := s.Home(propertyID); h != nil {
-		return h.Share.Fen
-	}
-	return 0
+	return cmp.Or(s.Plan.Share(propertyID), &model.LiftShare{})
 }
 
 // joinsLift reports whether a home takes part in the lift plan. A nil s means that the money is for an estate's works,
@@ -203,7 +201,7 @@ func lapseOf(p *model.Pledge, state *planState) Lapse {
 		return LapseMotion
 	case state.End() == model.LiftEndOtherVariant:
 		return LapseVariant
-	case p.Most != nil && state.shareOf(p.PropertyID) > *p.Most:
+	case p.Most != nil && state.shareOf(p.PropertyID).Bill() > *p.Most:
 		return LapseShare
 	case p.LeastHomes != nil && state.CountPaying() < *p.LeastHomes:
 		return LapseHomes

@@ -94,7 +94,7 @@ func (a *LiftAccount) listDues() map[string]collect.Dues {
 	if !a.state.HasEnded() && a.state.VersionInForce() == nil && a.Confirmed == nil {
 		for i := range a.state.Homes {
 			if home := &a.state.Homes[i]; !home.Signed() {
-				asked[home.Share.PropertyID] += home.Share.Fen
+				asked[home.Share.PropertyID] += home.Share.Bill()
 			}
 		}
 	}

@@ -27,7 +27,7 @@ func (s *planState) findNotAsked(p *model.Pledge) NotAsked {
 	switch {
 	case s == nil || p.IsGift() || s.HasEnded():
 		return ""
-	case s.Earlier != nil && s.shareOf(p.PropertyID) > 0 && !s.PaysEarlier(p.PropertyID):
+	case s.Earlier != nil && s.shareOf(p.PropertyID).Pays() && !s.PaysEarlier(p.PropertyID):
 		return NotAskedJoining
 	case s.SignedOtherLast(p.PropertyID):
 		return NotAskedOtherVariant

@@ -29,7 +29,7 @@ var (
 // Price of 0 means the price that follows from the current version.
 type Newcomers struct {
 	PropertyIDs []string     `json:"property_ids" minItems:"1" maxItems:"200"`
-	Price       quantity.Fen `json:"price_fen,omitempty" minimum:"1" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan; the paying homes must sign it unless judgment is given"`
+	Price       quantity.Fen `json:"price_fen,omitempty" minimum:"1" maximum:"1000000000000" doc:"the price for each joining home, in place of the price computed from the plan, and net of the subsidy; the paying homes must sign it unless judgment is given"`
 	Judgment    string       `json:"judgment,omitempty" maxLength:"100" doc:"the court and case number of a judgment that sets the price in place of the paying homes' consent; printed on the agreement"`
 }
 
@@ -71,8 +71,8 @@ func (s *Service) QuoteBuyIn(ctx context.Context, p *model.LiftPlan, n Newcomers
 }
 
 // admit returns a copy of a lift plan version in which the homes listed in n have joined the lift (后加入), with the
-// shares recomputed. It also returns the total that all homes pay together. The last argument is the request field to
-// name in validation errors, such as "body".
+// shares recomputed. It also returns the total that all homes pay together, with a subsidy that they advance. The last
+// argument is the request field to name in validation errors, such as "body".
 func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Plan, quantity.Fen, error) {
 	ids := slices.Compact(slices.Sorted(slices.Values(n.PropertyIDs)))
 	for _, id := range ids {
@@ -111,7 +111,7 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 		}
 	}
 	next.Shares, err = divideAsSigned(present, t, homes)
-	return &next, burden, err
+	return &next, *cmp.Or(settled, new(present.SumBills())), err
 }
 
 // shareForPrice converts the price that a home pays to join a lift later (后加入) into the share to write in the lift
@@ -179,7 +179,7 @@ func (s *Service) CancelJoining(ctx context.Context, caller model.Caller, id str
 // to the shares of plan version p. It returns nil unless p adds later joiners or cancels their joining (后加入, see
 // Plan.IsJoining), and a final account is in effect. The home may be a joining or an existing one.
 func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (*quantity.Fen, error) {
-	if !p.IsJoining() || p.As.ToShare == 0 {
+	if !p.IsJoining() || p.SumBills() == 0 {
 		return nil, nil
 	}
 	burden, err := s.Pledges.SettledBurden(s.DB.Read(ctx), p.Plan.ID)

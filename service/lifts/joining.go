@@ -112,13 +112,13 @@ func findEarlier(tx *gorm.DB, state *State) error {
 // PaysEarlier reports whether a home still pays its share under the earlier, fully signed lift agreement, because the
 // new version that adds homes (后加入) is not fully signed yet.
 func (s *State) PaysEarlier(propertyID string) bool {
-	return s.Earlier != nil && s.Earlier.Plan.shareOrNone(propertyID).Fen > 0
+	return s.Earlier != nil && s.Earlier.Plan.shareOrNone(propertyID).Pays()
 }
 
 // Owes reports whether a home has signed an agreement to pay a share of the lift.
 func (s *State) Owes(propertyID string) bool {
 	h := s.Home(propertyID)
-	return h != nil && h.Signed() && h.Share.Fen > 0 || s.PaysEarlier(propertyID)
+	return h != nil && h.Signed() && h.Share.Pays() || s.PaysEarlier(propertyID)
 }
 
 // SignsLast reports whether a home is the only one that has yet to sign a lift's cost agreement.
@@ -229,7 +229,7 @@ func (s *Service) carryOver(tx *gorm.DB, before *State, p *Plan) error {
 		switch id := own.PropertyID; {
 		case after.Owes(id) && !before.Owes(id): // Its older signature must not become valid again.
 			takenBack = append(takenBack, id)
-		case after.Owes(id), !before.Owes(id) && own.Joins && own.Fen <= before.Plan.shareOrNone(id).Fen:
+		case after.Owes(id), !before.Owes(id) && own.Joins && own.Bill() <= before.Plan.shareOrNone(id).Bill():
 			carried = append(carried, id)
 		}
 	}

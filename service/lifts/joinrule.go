@@ -71,25 +71,31 @@ func divideAsSigned(base *Plan, t *model.LiftTerms, homes []home) ([]model.LiftS
 // computed under the terms t, and is corrected in place. A home whose share would rise only through rounding keeps the
 // share that it has in the earlier plan version base; see share.BuyIn.
 func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
-	amounts := []func(*model.LiftShare) *quantity.Fen{func(s *model.LiftShare) *quantity.Fen { return &s.Yearly }}
+	unit := roundingUnit(t)
+	evenOutAmount(base, shares, 1, func(s *model.LiftShare) *quantity.Fen { return &s.Yearly })
+	evenOutAmount(base, shares, unit, func(s *model.LiftShare) *quantity.Fen { return &s.Advance })
 	if t.Sharing.Mode != share.Fixed {
-		amounts = append(amounts, func(s *model.LiftShare) *quantity.Fen { return &s.Fen })
+		evenOutAmount(base, shares, unit, func(s *model.LiftShare) *quantity.Fen { return &s.Fen })
 	}
-	for _, amount := range amounts {
-		before, after := map[string]quantity.Fen{}, make([]share.Share, len(shares))
-		for i := range base.Shares {
-			before[base.Shares[i].PropertyID] = *amount(&base.Shares[i])
-		}
-		for i := range shares {
-			after[i] = share.Share{Home: share.Home{ID: shares[i].PropertyID}, Fen: *amount(&shares[i])}
-		}
-		moves, err := share.BuyIn(before, after)
-		if err != nil {
-			continue // A share rises by more than rounding, so it is left as it is.
-		}
-		for i, m := range moves {
-			*amount(&shares[i]) = before[m.HomeID] + m.Pays - m.Back
-		}
+}
+
+// evenOutAmount does the work of evenOut for one amount of each share, which is a multiple of unit.
+func evenOutAmount(base *Plan, shares []model.LiftShare, unit quantity.Fen,
+	amount func(*model.LiftShare) *quantity.Fen) {
+	before := map[string]quantity.Fen{}
+	for i := range base.Shares {
+		before[base.Shares[i].PropertyID] = *amount(&base.Shares[i]) / unit
+	}
+	after := make([]share.Share, len(shares))
+	for i := range shares {
+		after[i] = share.Share{Home: share.Home{ID: shares[i].PropertyID}, Fen: *amount(&shares[i]) / unit}
+	}
+	moves, err := share.BuyIn(before, after)
+	if err != nil {
+		return // A share rises by more than rounding, so it is left as it is.
+	}
+	for i, m := range moves {
+		*amount(&shares[i]) = (before[m.HomeID] + m.Pays - m.Back) * unit
 	}
 }
 
@@ -99,8 +105,9 @@ func evenOut(base *Plan, t *model.LiftTerms, shares []model.LiftShare) {
 func worsensAnyHome(base, next *Plan) bool {
 	for _, s := range slices.Concat(base.Shares, next.Shares) {
 		was, is := base.shareOrNone(s.PropertyID), next.shareOrNone(s.PropertyID)
-		if was.Compensation != is.Compensation || was.Occupied != is.Occupied ||
-			was.Joins && (!is.Joins || is.Fen > was.Fen || is.Yearly > was.Yearly) {
+		paysMore := is.Fen > was.Fen || is.Bill() > was.Bill() || is.Yearly > was.Yearly
+		isWorseOff := was.Joins && (!is.Joins || paysMore)
+		if isWorseOff || was.Compensation != is.Compensation || was.Occupied != is.Occupied {
 			return true
 		}
 	}
@@ -194,7 +201,7 @@ func householdIn(t *model.LiftTerms, id string) *model.LiftHousehold {
 // apportionBy divides an amount among homes in proportion to their shares of a lift's cost. The result is keyed by home
 // id.
 func apportionBy(amount quantity.Fen, shares []model.LiftShare) (map[string]quantity.Fen, error) {
-	weights := slicex.Map(shares, func(s model.LiftShare) int64 { return int64(s.Fen) })
+	weights := slicex.Map(shares, func(s model.LiftShare) int64 { return int64(s.Bill()) })
 	parts, err := share.Apportion(amount, weights)
 	out := map[string]quantity.Fen{}
 	for i, part := range parts {

@@ -45,7 +45,7 @@ func (s *State) NoteFor(propertyID string) string {
 		return "有邻居要加入，价钱是另外商量的，您同意就请签字。签齐以前，还按原来的协议。"
 	case h.HasLapsed():
 		return "您家以前签的字已经不算了，愿意参加请重新签。交过没退的钱，签了以后接着算。"
-	case s.Earlier != nil && h.Share.Fen > 0:
+	case s.Earlier != nil && h.Share.Pays():
 		return "您家是后加入的，大家签齐以后再交钱。您交的钱，退给先前多出了钱的邻居。"
 	case s.Record != nil && h.OwesAnswer(model.LiftAgreement):
 		return "以前在纸上签过的，不用再签，等社区登记就行。"

@@ -26,8 +26,11 @@ func (s *Service) notifyOfPaper(tx *gorm.DB, p *Plan, row *model.LiftSignature) 
 		declared += "装电梯的分摊协议"
 	}
 	sums := own.Label
-	if own.Fen > 0 { // Include the share for a consent too, because its message replaces the agreement's message.
-		sums += fmt.Sprintf("，按方案要出%s元", own.Fen)
+	if own.Pays() { // Include the share for a consent too, because its message replaces the agreement's message.
+		sums += fmt.Sprintf("，按方案要出%s元", own.Bill())
+	}
+	if own.Advance > 0 {
+		sums += fmt.Sprintf("（补贴到了退回%s元）", own.Advance)
 	}
 	if own.Compensation > 0 {
 		sums += fmt.Sprintf("，得补偿%s元", own.Compensation)

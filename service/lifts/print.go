@@ -37,6 +37,9 @@ func (s *State) Paper() document.LiftPaper {
 		Sharing:       ModeWords[t.Sharing.Mode], FloorParts: describeFloorParts(s.Plan), Clauses: t.Clauses,
 		Works: t.Works, Edition: as.Edition,
 	}
+	if as.Subsidy > 0 {
+		p.AdvancedBy = t.AdvancedBy
+	}
 	if s.Verdict.HasEnded() || s.IsSuspended() {
 		p.VoteEnded = s.Verdict.CaveatText()
 	}
@@ -54,7 +57,7 @@ func (s *State) Paper() document.LiftPaper {
 		home := document.LiftHome{
 			Label: h.Share.Label, Floor: h.Share.Floor, Area: h.Share.Area, Joins: h.Share.Joins,
 			Weight: weightWords(t.Sharing.Mode, h.Share.Weight, whole), Fen: h.Share.Fen, Yearly: h.Share.Yearly,
-			Compensation: h.Share.Compensation, Occupied: h.Share.Occupied,
+			Advance: h.Share.Advance, Compensation: h.Share.Compensation, Occupied: h.Share.Occupied,
 			Organisation: h.Share.Tenure == model.TenureOrganisation,
 		}
 		if h.Signed() {

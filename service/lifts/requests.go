@@ -20,7 +20,7 @@ func (h *HomeState) Lacks(kind model.LiftPaper) bool {
 	if kind == model.LiftConsent {
 		return !h.Consents()
 	}
-	return h.Share.Fen > 0 && !h.Signed()
+	return h.Share.Pays() && !h.Signed()
 }
 
 // Refuses reports whether the home has refused to sign the given document of a lift plan, although its signature is
@@ -46,12 +46,12 @@ func (h *HomeState) OwesAnswer(kind model.LiftPaper) bool {
 
 // CountPaying returns how many homes have a share to pay.
 func (s *State) CountPaying() int {
-	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Fen > 0 })
+	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Pays() })
 }
 
 // CountSigned returns how many paying homes have signed.
 func (s *State) CountSigned() int {
-	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Fen > 0 && h.Signed() })
+	return slicex.Count(s.Homes, func(h HomeState) bool { return h.Share.Pays() && h.Signed() })
 }
 
 // RequestText returns the Chinese text that asks a home for its signature or consent. The text is used in the home's

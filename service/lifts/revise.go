@@ -113,7 +113,7 @@ func substanceOf(t model.LiftTerms) string {
 
 func sameShare(a, b model.LiftShare) bool {
 	return a.PropertyID == b.PropertyID && a.Joins == b.Joins && a.Weight == b.Weight && a.Fen == b.Fen &&
-		a.Yearly == b.Yearly &&
+		a.Advance == b.Advance && a.Yearly == b.Yearly &&
 		a.Compensation == b.Compensation && a.Occupied == b.Occupied
 }
 

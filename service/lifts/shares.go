@@ -8,6 +8,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/collect"
 	"gongdi/model/rule/share"
 )
 
@@ -82,9 +83,9 @@ func computeShares(t *model.LiftTerms, homes []home) (*ComputedShares, error) {
 	if r.ToShare, r.Subsidy, err = t.Bill.ToShare(); err != nil {
 		return nil, explainRefusal(err, "body", homes)
 	}
-	shares, err := share.Divide(r.ToShare, t.Sharing, weighHomes(t, homes))
+	shares, err := divideCost(t, r.ToShare, homes)
 	if err != nil {
-		return nil, explainRefusal(err, "body", homes)
+		return nil, err
 	}
 	yearly, err := divideYearly(t, homes)
 	if err != nil {
@@ -98,7 +99,31 @@ func computeShares(t *model.LiftTerms, homes []home) (*ComputedShares, error) {
 			Weight: s.Weight, Fen: s.Fen, Yearly: yearly[h.ID], Compensation: terms.Compensation, Occupied: terms.Occupied,
 		})
 	}
-	return &r, nil
+	return &r, addAdvances(t, &r)
+}
+
+// roundingUnit returns the unit of the computed shares and advances: one yuan or one fen.
+func roundingUnit(t *model.LiftTerms) quantity.Fen {
+	if t.WholeYuan {
+		return collect.OneYuan
+	}
+	return 1
+}
+
+// divideCost divides the amount among the homes in the terms' rounding unit. Fixed sums stay as they were agreed.
+func divideCost(t *model.LiftTerms, amount quantity.Fen, homes []home) ([]share.Share, error) {
+	unit := roundingUnit(t)
+	if t.Sharing.Mode == share.Fixed {
+		unit = 1
+	}
+	if amount%unit != 0 {
+		return nil, fault.InvalidField("body.whole_yuan", "各户共出的 "+amount.String()+" 元带有角分，不能取整到元")
+	}
+	shares, err := share.Divide(amount/unit, t.Sharing, weighHomes(t, homes))
+	for i := range shares {
+		shares[i].Fen *= unit
+	}
+	return shares, explainRefusal(err, "body", homes)
 }
 
 func divideYearly(t *model.LiftTerms, homes []home) (map[string]quantity.Fen, error) {

@@ -27,7 +27,7 @@ var ErrPaperWaiting = fault.New(fault.Conflict, "paper_waiting", "有的住户�
 type SheetLine struct {
 	model.LiftSignature
 	Label string
-	Fen   quantity.Fen // the share in the signed version
+	Fen   quantity.Fen // the share and the advance in the signed version
 }
 
 // Sheet is a paper signature sheet for a lift plan that awaits a second person's check.
@@ -39,7 +39,7 @@ type Sheet struct {
 	Outdated bool // the plan is withdrawn, or a revision has voided these signatures
 }
 
-const waitingLines = `SELECT g.*, s.label, s.fen FROM lift_signatures g
+const waitingLines = `SELECT g.*, s.label, s.fen + s.advance AS fen FROM lift_signatures g
 JOIN lift_shares s ON s.plan_id = g.plan_id AND s.version = g.version AND s.property_id = g.property_id
 WHERE g.plan_id IN ? AND g.channel = 'paper' AND g.confirmed_by = '' AND g.ending_id = '' AND g.lapsed_by = ''
 ORDER BY s.position, g.id`

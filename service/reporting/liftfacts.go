@@ -120,7 +120,7 @@ func addConcerns(db *gorm.DB, ids []string, ways map[string]*LiftWay) error {
 func newLiftFacts(state *lifts.State) *lift.Facts {
 	p := state.Plan
 	f := &lift.Facts{PlanID: p.Plan.ID, UnitID: p.Plan.UnitID, CreatedOn: quantity.DateOf(p.Plan.CreatedAt),
-		Cost: p.As.Terms.Bill.Cost, Subsidy: p.As.Subsidy}
+		Cost: p.As.Terms.Bill.Cost, Subsidy: p.As.Subsidy, Advanced: p.SumAdvances()}
 	if p.Plan.Stage == model.LiftWithdrawn {
 		f.WithdrawnOn = quantity.DateOf(p.Plan.UpdatedAt)
 	}

@@ -37,7 +37,7 @@ func (w *world) joinLater() bool {
 
 // checkQuote: the price follows the signed version, or after a settlement its burden.
 func (w *world) checkQuote(p *pot) {
-	burden := p.price
+	burden := p.price - p.subsidy + p.advanced()
 	if p.isSettled() {
 		burden = p.settlement.burden
 	}

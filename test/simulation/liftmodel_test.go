@@ -12,6 +12,8 @@ type lift struct {
 	vote       *vote // nil if the agreement never came into force
 	version    int
 	price      int
+	subsidy    int
+	advancer   string        // homes or firm, if there is a subsidy
 	homes      []*home       // by door
 	areas      map[*home]int // as planned
 	outsider   *home         // takes no part at first
@@ -62,10 +64,27 @@ func (p *pot) unpaid() int {
 	return max(p.settlement.cost-p.spentInAll(), 0)
 }
 
-// planShares divides the price by area, with or without the outsider.
-func (p *pot) planShares(withOutsider bool) map[*home]int {
+// netShares divides the price, less the subsidy, by area, with or without the outsider.
+func (p *pot) netShares(withOutsider bool) map[*home]int {
 	paying := filter(p.homes, func(h *home) bool { return withOutsider || h != p.outsider })
-	return divide(p.price, paying, func(h *home) int { return p.areas[h] })
+	return divide(p.price-p.subsidy, paying, func(h *home) int { return p.areas[h] })
+}
+
+// advanced is what the homes pay of the subsidy until it arrives.
+func (p *pot) advanced() int {
+	if p.advancer == "homes" {
+		return p.subsidy
+	}
+	return 0
+}
+
+// planShares are the bills: each home's net share, and its part of an advance.
+func (p *pot) planShares(withOutsider bool) map[*home]int {
+	bills := p.netShares(withOutsider)
+	for h, fen := range divide(p.advanced(), p.homes, func(h *home) int { return bills[h] }) {
+		bills[h] += fen
+	}
+	return bills
 }
 
 // followAgreement gives each home its share of the version last in force, and of a settled burden.
@@ -97,6 +116,10 @@ func (p *pot) computeSettlement(unpaid int) *settlement {
 
 // shareBurden follows the signed shares. Without an agreement it follows what each paid, and nobody owes more.
 func (p *pot) shareBurden(burden int) map[*stake]int {
+	if p.vote != nil && burden <= p.price-p.subsidy {
+		net := p.netShares(p.hasJoined())
+		return divide(burden, p.shares(), func(s *stake) int { return net[s.home] })
+	}
 	if p.vote != nil {
 		return divide(burden, p.shares(), (*stake).agreed)
 	}

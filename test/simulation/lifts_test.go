@@ -44,6 +44,11 @@ func (w *world) agreeOnLift() bool {
 	plan := lift{version: 1, price: 200_000_00 + w.draw(99_999), areas: map[*home]int{},
 		homes: sortByDoor(filter(w.livingHomes(e), func(h *home) bool { return h.stairwell == stairs }))}
 	body := object{"unit_id": stairs.unitID, "title": "方案", "cost_fen": plan.price, "sharing": object{"mode": "area"}}
+	if plan.advancer = []string{"", "homes", "homes", "firm"}[w.draw(4)]; plan.advancer != "" {
+		plan.subsidy = 50_000_00 + w.draw(99_999)
+		body["subsidy"] = object{"mode": "fixed", "amount_fen": plan.subsidy}
+		body["advanced_by"] = plan.advancer
+	}
 	if w.draw(5) > 0 {
 		plan.outsider = pick(w, plan.homes, (*home).isLiving)
 		body["households"] = []object{{"property_id": plan.outsider.id, "joins": false}}
@@ -147,7 +152,7 @@ func (w *world) passLiftVote(p *pot, stairs *stairwell) {
 	p.vote = v
 }
 
-// addOutsideMoney books a company's money or a resident's donation, before or after a settlement.
+// addOutsideMoney books the subsidy, a company's money or a resident's donation, before or after a settlement.
 func (w *world) addOutsideMoney() bool {
 	p := w.pickPot(func(p *pot) bool { return p.isLift() && !p.hasEnded() && len(p.givers()) == 0 })
 	if p == nil {
@@ -156,12 +161,19 @@ func (w *world) addOutsideMoney() bool {
 	s := &stake{pot: p, source: "original_unit", amount: 1 + w.draw(80_000_00)}
 	share := p.stakes[w.draw(len(p.stakes))]
 	h := share.home
-	if a := pick(w, w.accounts, func(a *account) bool { return a.home == h && a.isBound() && a.role != "heir" }); a != nil && share.stands() {
+	a := pick(w, w.accounts, func(a *account) bool { return a.home == h && a.isBound() && a.role != "heir" })
+	switch {
+	case p.subsidy > 0:
+		s.source = "fiscal"
+		s.amount = p.subsidy
+		s.pledge = w.must(w.street, "POST /staff/pledges", object{"purpose": p.purpose(), "ground": "public_infrastructure",
+			"contributor": object{"type": "treasury"}, "source": s.source, "amount_fen": s.amount}).text("id")
+	case a != nil && share.stands():
 		s.home, s.giver, s.source = h, a, "donation"
 		w.addAct(&act{kind: "pledge", home: h, plan: p.id, stake: s, by: a})
 		s.pledge = w.must(a.token, "PUT /lift-plans/"+p.id+"/pledges/"+h.id,
 			object{"plan_version": p.version, "sources": []object{{"source": s.source, "amount_fen": s.amount}}}).text("id")
-	} else {
+	default:
 		s.pledge = w.must(w.street, "POST /staff/pledges", object{"purpose": p.purpose(),
 			"contributor": object{"type": s.source}, "source": s.source, "amount_fen": s.amount}).text("id")
 	}

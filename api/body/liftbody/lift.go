@@ -34,7 +34,7 @@ type LiftTermsBody struct {
 	Clauses      []string            `json:"clauses,omitempty" maxItems:"20" doc:"additional clauses that are signed as part of the agreement, at most 500 characters each"`
 	DrawingIDs   []string            `json:"drawing_ids,omitempty" maxItems:"9" doc:"the file ids of the uploaded drawings (pictures or PDFs); changing them creates a new version. In a revision, omit the field to keep them, or send [] to remove them"`
 
-	AdvancedBy model.Advancer `json:"advanced_by,omitempty" enum:"homes,firm" example:"homes" doc:"who pays the subsidy in advance. With homes, each paying home is billed its share_fen and its back_fen. Omitted, the agreement does not say; ignored without a subsidy"`
+	AdvancedBy model.Advancer `json:"advanced_by,omitempty" enum:"@lift_advancer" example:"homes" doc:"who pays the subsidy in advance. With homes, each paying home is billed its share_fen and its back_fen. Omitted, the agreement does not say; ignored without a subsidy"`
 	WholeYuan  bool           `json:"whole_yuan,omitempty" example:"true" doc:"whether the computed shares and advances are whole yuan; the amounts to divide must then be whole yuan too"`
 }
 

@@ -56,7 +56,7 @@ func (h *handlers) listHomesOfPlan(ctx context.Context, w *reporting.LiftWay) ([
 	}
 	var payers []string
 	for _, share := range w.State.Plan.Shares {
-		if share.Fen > 0 {
+		if share.Pays() {
 			payers = append(payers, share.PropertyID)
 		}
 	}

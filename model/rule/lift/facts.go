@@ -18,6 +18,7 @@ type Facts struct {
 	Variants         int           // number of open plans for the stairwell
 	RivalID          string        // another plan of the stairwell that is in force
 	Cost, Subsidy    quantity.Fen
+	Advanced         quantity.Fen // the part of Subsidy that the homes pay in advance
 
 	Vote      way.Vote
 	Agreement Agreement
@@ -76,6 +77,7 @@ type Money struct {
 	IsBooked   bool          // the ledger has an entry
 
 	Paid, Spent quantity.Fen // Paid is the homes' payments less refunds
+	Subsidy     quantity.Fen // the treasury's money that has arrived
 	// Owed is what the homes have yet to pay of the cost shares that they signed for. Once the lift has a final account
 	// (结算), it is what they owe under that account, including extra payments that they have not yet agreed to.
 	Owed        quantity.Fen

@@ -100,7 +100,8 @@ func (f *Facts) findNext() *way.Step {
 		return f.payRefunds()
 	}
 	return cmp.Or(f.Records.AnswerObjection(), f.nextOfVote(), f.nextOfAgreement(), f.settleAgain(), f.payRefunds(),
-		f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(), f.payBills())
+		f.returnAdvance(), f.nextOfPublicity(), f.nextOfPayment(), f.nextOfficialStep(), f.settle(), f.collectBalances(),
+		f.payBills(), f.awaitSubsidy())
 }
 
 // putConcernsFirst takes the step suggested for a lift plan. If an owner's objection is unanswered, it returns the step

@@ -26,7 +26,8 @@ type Party struct {
 	// Recalled is true if money from a contributor other than the homes, such as a subsidy, is to be returned. Only the
 	// part that was already spent then counts towards the lift's cost.
 	Recalled bool                    `json:"recalled,omitempty"`
-	Share    quantity.Fen            `json:"share,omitempty"`    // the share as signed
+	Share    quantity.Fen            `json:"share,omitempty"`    // the share as signed, with Advance
+	Advance  quantity.Fen            `json:"advance,omitempty"`  // the part of Share that advances the subsidy
 	Paid     quantity.Fen            `json:"paid"`               // net of refunds; includes labour and goods
 	InKind   quantity.Fen            `json:"in_kind,omitempty"`  // labour and goods
 	Refunded quantity.Fen            `json:"refunded,omitempty"` // refunded and not paid in again
@@ -86,12 +87,26 @@ func Settle(a Account) (Result, error) {
 	r.Cost = r.Spent + r.InKind + a.Unpaid
 	r.Burden = r.Cost - r.Outside
 	r.Uncovered = r.Burden
+	if a.InForce && r.Burden <= sumNetShares(a.Parties) {
+		// The advances are not needed. Leaving them out of the weights gives each home exactly the share that it was
+		// promised, however its advance was rounded.
+		for i, p := range a.Parties {
+			quotas[i].weight -= p.Advance
+		}
+	}
 	r.Parts, err = apportionWithin(r.Burden, quotas)
 	for i := range r.Parts {
 		r.Uncovered -= r.Parts[i]
 		r.Parts[i] += outside[i]
 	}
 	return r, err
+}
+
+func sumNetShares(parties []Party) (sum quantity.Fen) {
+	for _, p := range parties {
+		sum += p.Share - p.Advance
+	}
+	return sum
 }
 
 // countOutsideMoney returns, for each party of a lift's account, how much of its third-party contribution, such as a

@@ -55,6 +55,8 @@ type BallotLift struct {
 	Advance      quantity.Fen `json:"back_fen,omitempty" doc:"the part of the subsidy that the voter's homes pay on top of share_fen, and get back when the subsidy arrives" example:"1960800"`
 	SharesHidden bool         `json:"shares_hidden,omitempty" doc:"true if the shares are hidden because the caller is a tenant; share_fen is then 0, whatever the home pays" example:"true"`
 
+	AdvancedBy model.Advancer `json:"advanced_by,omitempty" enum:"@lift_advancer" example:"homes" doc:"who advances the subsidy, if the plan has one and says so"`
+
 	Place    string   `json:"place,omitempty" doc:"the location of the lift"`
 	Size     string   `json:"size,omitempty" doc:"the size of the shaft and the car, and the lift's stops"`
 	Drawings []string `json:"drawing_ids,omitempty" doc:"the ids of the drawings of the plan version that is voted on"`
@@ -70,6 +72,9 @@ func LiftsOnBallot(lifts []VotedLift, homes map[string]bool) (shown []BallotLift
 		all[i] = BallotLift{MotionID: l.MotionID, Option: l.Option, PlanID: v.PlanID, Title: v.Title,
 			Version: v.Version, Outdated: l.Outdated, Cost: v.Terms.Bill.Cost, ToShare: v.ToShare,
 			Place: v.Terms.Works.Place, Size: v.Terms.Works.Size, Drawings: v.Terms.DrawingIDs}
+		if v.Subsidy > 0 {
+			all[i].AdvancedBy = v.Terms.AdvancedBy
+		}
 		for _, s := range l.Shares {
 			if homes[s.PropertyID] {
 				all[i].Share += s.Fen
@@ -91,9 +96,13 @@ func (l *BallotLift) HideShare() {
 	l.SharesHidden = true
 }
 
+var advancerWords = map[model.Advancer]string{
+	model.AdvancedByHomes: "补贴到账以前由各户垫付。", model.AdvancedByFirm: "补贴到账以前由施工单位垫付。"}
+
 // DescribePlan returns the Chinese sentence with the plan's title and cost that is printed on paper ballots.
 func (l BallotLift) DescribePlan() string {
-	return fmt.Sprintf("“%s”（第 %d 版）：总价 %s 元，各户共出 %s 元。", l.Title, l.Version, l.Cost, l.ToShare)
+	return fmt.Sprintf("“%s”（第 %d 版）：总价 %s 元，各户共出 %s 元。", l.Title, l.Version, l.Cost, l.ToShare) +
+		advancerWords[l.AdvancedBy]
 }
 
 // DescribeShare returns the Chinese sentence with the voter's share of the cost that is printed on paper ballots.
@@ -102,11 +111,15 @@ func (l BallotLift) DescribeShare() string {
 	if l.Compensation > 0 {
 		given = fmt.Sprintf("，获得补偿 %s 元", l.Compensation)
 	}
+	payer := "本户"
+	if l.Homes > 1 {
+		payer = fmt.Sprintf("本户 %d 套房屋共", l.Homes)
+	}
 	switch {
+	case l.Advance > 0:
+		return fmt.Sprintf("%s先交 %s 元，补贴到了退回 %s 元，最后实出 %s 元%s。", payer, l.Share+l.Advance, l.Advance, l.Share, given)
 	case l.Share == 0:
 		return "本户不出资" + given + "。"
-	case l.Homes > 1:
-		return fmt.Sprintf("本户 %d 套房屋共出资 %s 元%s。", l.Homes, l.Share, given)
 	}
-	return fmt.Sprintf("本户出资 %s 元%s。", l.Share, given)
+	return fmt.Sprintf("%s出资 %s 元%s。", payer, l.Share, given)
 }
