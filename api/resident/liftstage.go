@@ -33,7 +33,7 @@ var afterLiftStages = map[lift.Stage]string{
 }
 
 func newLiftStage(w *reporting.LiftWay) liftStageBody {
-	body := liftStageBody{Stage: w.Stage, Name: lift.StageNames[w.Stage], Number: slices.Index(lift.Stages, w.Stage) + 1,
+	body := liftStageBody{Stage: w.Stage, Name: w.StageName, Number: slices.Index(lift.Stages, w.Stage) + 1,
 		Stages: slices.Index(lift.Stages, lift.Done), NoticeID: w.Facts.Publicity.NoticeID,
 		PaidWithoutWorks: w.PaidWithoutWorks, Advance: w.Advance()}
 	if w.Facts.Vote.PublishedOn != "" {
@@ -70,6 +70,10 @@ func describeLiftStage(w *reporting.LiftWay) string {
 		return "在等社区公布账户"
 	case w.Stage == lift.Paying && f.Money.OwingHomes > 0:
 		return fmt.Sprintf("还差%d户交齐", f.Money.OwingHomes)
+	case w.Stage == lift.Approval && len(f.Agreement.Denied) > 0:
+		return "有签字还在核实"
+	case w.Stage == lift.Done && !f.IsInspected():
+		return "账结清了，社区还没登记电梯检验"
 	}
 	return ""
 }

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/doorcode"
+	"gongdi/service/doubts"
 	"gongdi/service/events"
 	"gongdi/service/funds"
 	"gongdi/service/funds/collection"
@@ -46,7 +47,8 @@ func (s *Server) setHooks() {
 		AfterCommit: s.Voting.Tallies.Clear,
 	}
 	s.Funds.Hooks = funds.Hooks{ListDoubtedActs: s.Doubts.ListDoubtedActs}
-	s.Lifts.Hooks = lifts.Hooks{Pledges: s.Funds, TextOwners: s.Texting.QueueForLiftPaper}
+	s.Lifts.Hooks = lifts.Hooks{Pledges: s.Funds, TextOwners: s.Texting.QueueForLiftPaper,
+		ListDeniedActs: doubts.ListDeniedActs}
 	s.Notices.Hooks = notices.Hooks{ListConcerns: lifts.ListConcernsOf, NewAuthorFilter: complaints.NewAuthorFilter}
 	s.Registry.Hooks = registry.Hooks{
 		Voted:          roll.HasHomeSince,

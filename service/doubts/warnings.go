@@ -59,6 +59,16 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.Result
 	return sum, nil
 }
 
+// ListDeniedActs returns the IDs of the acts in the given estates that an owner denies (否认) and that have no ruling yet.
+func ListDeniedActs(db *gorm.DB, estateIDs []string) (ids []string, _ error) {
+	open, err := readStored(db, "estate_id IN ? AND cause = ? AND status = ?", estateIDs, model.DoubtDenied,
+		model.DoubtOpen)
+	for _, d := range open {
+		ids = append(ids, d.ListActIDs()...)
+	}
+	return ids, err
+}
+
 // ListDoubtedActs returns the latest act (a ballot, signature, pledge or the like) of each dispute (存疑事项) in an estate
 // that has no ruling yet.
 func (s *Service) ListDoubtedActs(db *gorm.DB, estateID string) ([]*model.Act, error) {

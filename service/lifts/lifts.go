@@ -44,6 +44,9 @@ type Hooks struct {
 	// TextOwners queues an SMS to say that staff have entered a home's paper signature on a lift plan. It goes to the
 	// owners who have not linked an account to the home (绑定). It does nothing if SMS is disabled.
 	TextOwners func(tx *gorm.DB, plan *model.LiftPlan, propertyID string) error
+	// ListDeniedActs returns the ids of the acts in the given estates, such as paper signatures, that an owner denies
+	// (否认) and that await the ruling.
+	ListDeniedActs func(tx *gorm.DB, estateIDs []string) ([]string, error)
 }
 
 // Pledges is the interface through which lifts keeps the homes' pledges (认缴) and settlements in step with their

@@ -1,6 +1,7 @@
 package lifts
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -13,7 +14,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/service/notices"
+	"gongdi/model/rule/lift"
 	"gongdi/service/outside"
 	"gongdi/service/voting"
 )
@@ -25,9 +26,11 @@ var ErrGate = fault.New(fault.Conflict, "gate_unmet", "这一步还不能办结"
 // StepProgress is an official step of a lift project, with its dates, documents and unmet preconditions.
 type StepProgress struct {
 	model.StepRule
-	Row   model.LiftStep
-	Files []model.File
-	Unmet []UnmetGate
+	Row         model.LiftStep // with the dates that count; see lift.Facts.ListSteps
+	Stage       lift.Stage
+	IsAutomatic bool
+	Files       []model.File
+	Unmet       []UnmetGate
 }
 
 // UnmetGate is an unmet precondition (关口) of an official step in installing a lift, with the reason.
@@ -46,29 +49,28 @@ func (s *Service) readSteps(tx *gorm.DB, p *model.LiftPlan) ([]StepProgress, err
 	if err != nil {
 		return nil, err
 	}
-	return s.StepsIn(tx, state)
-}
-
-// StepsIn returns the official steps of a lift plan in order, with their progress, given its current state.
-func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
-	p := &state.Plan.Plan
-	var rows []model.LiftStep
-	if err := tx.Raw("SELECT * FROM lift_steps WHERE plan_id = ?", p.ID).Scan(&rows).Error; err != nil {
-		return nil, fmt.Errorf("read the steps of lift plan %s: %w", p.ID, err)
-	}
-	w := gateFacts{state: state, today: quantity.DateOf(s.Now())}
-	w.rows = slicex.KeyBy(rows, func(r model.LiftStep) model.Step { return r.Step })
-	var err error
-	if w.ends, err = lastDayOfPublicity(tx, w.state.Plan); err != nil {
+	voted := VotedState{State: state}
+	if voted.Vote, err = s.readVote(tx, state.Plan); err != nil {
 		return nil, err
 	}
-	if shown := w.state.RecordedPublicity(); w.ends == "" && shown.CanBeReliedOn() {
-		w.ends = shown.EndedOn
+	facts := voted.NewFacts(s.Now())
+	if err := s.AddRecords(tx, []VotedState{voted}, []*lift.Facts{facts}); err != nil {
+		return nil, err
 	}
-	if !s.ObjectionsPass {
-		if w.objections, err = notices.CountOpenObjections(tx, model.Matter{Type: "lift_plan", ID: p.ID}); err != nil {
-			return nil, err
-		}
+	return ListSteps(tx, state, *facts)
+}
+
+// ListSteps returns the official steps of a lift plan in order, with their progress. The facts must have been
+// completed by AddRecords.
+func ListSteps(tx *gorm.DB, state *State, facts lift.Facts) ([]StepProgress, error) {
+	p := &state.Plan.Plan
+	rows, err := store.All[model.LiftStep](tx, "the steps of lift plan "+p.ID,
+		"SELECT * FROM lift_steps WHERE plan_id = ?", p.ID)
+	if err != nil {
+		return nil, err
+	}
+	if facts.Wishes, err = readWishDays(tx, p.UnitID); err != nil {
+		return nil, err
 	}
 	ids := slicex.Map(model.Steps, func(rule model.StepRule) string { return StepFiles(p.ID, rule.Code).ID })
 	papers, err := files.ListOf(tx, StepFiles("", "").Type, ids)
@@ -76,36 +78,47 @@ func (s *Service) StepsIn(tx *gorm.DB, state *State) ([]StepProgress, error) {
 		return nil, err
 	}
 	byStep := slicex.GroupBy(papers, func(f model.File) string { return f.AboutID })
+	stored := slicex.KeyBy(rows, func(r model.LiftStep) model.Step { return r.Step })
+	w := gateFacts{state: state, facts: &facts, isDone: map[model.Step]bool{}}
 	out := make([]StepProgress, 0, len(model.Steps))
-	for _, rule := range model.Steps {
-		own := byStep[StepFiles(p.ID, rule.Code).ID]
-		out = append(out, StepProgress{StepRule: rule, Row: w.rows[rule.Code], Files: own, Unmet: w.unmetGates(rule, own)})
+	for i, status := range facts.ListSteps() {
+		step := StepProgress{StepRule: model.Steps[i], Stage: status.Stage, IsAutomatic: status.IsAutomatic}
+		if step.IsAutomatic { // The records take the place of an uploaded document.
+			step.Gates = slices.DeleteFunc(slices.Clone(step.Gates), func(g model.Gate) bool { return g == model.GatePaper })
+		}
+		step.Row = stored[step.Code]
+		step.Row.BegunOn = status.BegunOn
+		step.Row.DoneOn = status.DoneOn
+		step.Files = byStep[StepFiles(p.ID, step.Code).ID]
+		step.Unmet = w.unmetGates(step.StepRule, step.Files)
+		w.isDone[step.Code] = status.DoneOn != ""
+		out = append(out, step)
 	}
 	return out, nil
 }
 
-// lastDayOfPublicity returns the last day of the publicity period (公示) of a lift plan version, or of an earlier version
-// whose publicity it inherits. It returns "" if no such notice is published in Gongdi.
-func lastDayOfPublicity(tx *gorm.DB, p *Plan) (day quantity.Date, err error) {
-	for version := p.As.Version; version >= p.lineage()[0] && day == "" && err == nil; version-- {
-		day, err = notices.LastDay(tx, model.Matter{Type: "lift_plan", ID: p.Plan.ID, Version: version})
+// readWishDays returns the days of the first and the last wish of a stairwell's owners.
+func readWishDays(tx *gorm.DB, unitID string) (days lift.Period, _ error) {
+	wishes, err := store.All[model.LiftIntent](tx, "the days of the wishes of unit "+unitID,
+		"SELECT i.at FROM lift_intents i WHERE i.unit_id = ? AND i.stance <> '' AND "+isOwnersIntent+" ORDER BY i.at", unitID)
+	if len(wishes) > 0 {
+		days.BegunOn = quantity.DateOf(wishes[0].At)
+		days.DoneOn = quantity.DateOf(wishes[len(wishes)-1].At)
 	}
-	return day, err
+	return days, err
 }
 
 // gateFacts holds the data against which the preconditions of one lift plan's official steps are checked.
 type gateFacts struct {
-	rows       map[model.Step]model.LiftStep
-	state      *State
-	ends       quantity.Date
-	objections int
-	today      quantity.Date
+	state  *State
+	facts  *lift.Facts
+	isDone map[model.Step]bool
 }
 
 func (w *gateFacts) unmetGates(rule model.StepRule, papers []model.File) []UnmetGate {
 	var out []UnmetGate
 	for _, before := range rule.After {
-		if w.rows[before].DoneOn == "" {
+		if !w.isDone[before] {
 			at := slices.IndexFunc(model.Steps, func(r model.StepRule) bool { return r.Code == before })
 			out = append(out, UnmetGate{model.GateBefore, "“" + model.Steps[at].Name + "”尚未办结"})
 		}
@@ -136,19 +149,19 @@ func (w *gateFacts) whyUnmet(gate model.Gate, papers []model.File) string {
 		}
 		return notPassedTexts[w.state.Verdict]
 	case model.GateAgreement:
-		return w.unsignedText()
+		return cmp.Or(w.unsignedText(), w.facts.Agreement.DescribeDenied())
 	case model.GatePublicity:
-		switch {
-		case w.ends == "" && w.state.RecordedPublicity().IsObjected():
+		switch p := w.facts.Publicity; {
+		case p.IsRecordObjected:
 			return outside.ObjectedText
-		case w.ends == "":
+		case p.EndsOn == "":
 			return "现行版本尚未公示"
-		case w.ends >= w.today:
-			return "公示期到" + w.ends.Words() + "为止，尚未结束"
+		case p.EndsOn >= w.facts.Today:
+			return "公示期到" + p.EndsOn.Words() + "为止，尚未结束"
 		}
 	case model.GateObjections:
-		if w.objections > 0 {
-			return fmt.Sprintf("还有 %d 件书面异议没有处理完", w.objections)
+		if n := w.facts.Publicity.Objections; n > 0 {
+			return fmt.Sprintf("还有 %d 件书面异议没有处理完", n)
 		}
 	case model.GateBefore:
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"gongdi/model"
+	"gongdi/model/rule/lift"
 	"gongdi/service/voting"
 )
 
@@ -18,8 +19,8 @@ func TestAStepWaitsForEachOfItsGates(t *testing.T) {
 		unmet  model.Gate // empty for none
 	}{
 		{"all is there", func(*gateFacts, *[]model.File) {}, ""},
-		{"the step before is only begun", func(f *gateFacts, _ *[]model.File) {
-			f.rows[first] = model.LiftStep{BegunOn: "2026-05-01"}
+		{"the step before is not done", func(f *gateFacts, _ *[]model.File) {
+			f.isDone[first] = false
 		}, model.GateBefore},
 		{"no paper", func(_ *gateFacts, papers *[]model.File) { *papers = nil }, model.GatePaper},
 		{"no vote", func(f *gateFacts, _ *[]model.File) { f.state.Verdict = voting.VerdictNone }, model.GateMotion},
@@ -29,14 +30,14 @@ func TestAStepWaitsForEachOfItsGates(t *testing.T) {
 		{"an undetermined vote has not passed", func(f *gateFacts, _ *[]model.File) {
 			f.state.Verdict = voting.VerdictUndetermined
 		}, model.GateMotion},
-		{"no notice", func(f *gateFacts, _ *[]model.File) { f.ends = "" }, model.GatePublicity},
-		{"the period's last day is part of it", func(f *gateFacts, _ *[]model.File) { f.ends = f.today },
+		{"no notice", func(f *gateFacts, _ *[]model.File) { f.facts.Publicity.EndsOn = "" }, model.GatePublicity},
+		{"the period's last day is part of it", func(f *gateFacts, _ *[]model.File) { f.facts.Publicity.EndsOn = f.facts.Today },
 			model.GatePublicity},
-		{"an objection is open", func(f *gateFacts, _ *[]model.File) { f.objections = 1 }, model.GateObjections},
+		{"an objection is open", func(f *gateFacts, _ *[]model.File) { f.facts.Publicity.Objections = 1 }, model.GateObjections},
 	} {
 		papers, facts := []model.File{{}}, gateFacts{
-			rows: map[model.Step]model.LiftStep{first: {DoneOn: "2026-05-02"}}, state: &State{Verdict: voting.VerdictPassed},
-			ends: "2026-05-09", today: "2026-05-10",
+			isDone: map[model.Step]bool{first: true}, state: &State{Verdict: voting.VerdictPassed},
+			facts: &lift.Facts{Today: "2026-05-10", Publicity: lift.Publicity{EndsOn: "2026-05-09"}},
 		}
 		c.change(&facts, &papers)
 		var got, want []model.Gate

@@ -52,6 +52,7 @@ type BoardRow struct {
 	Incomplete int64  `json:"incomplete,omitempty" doc:"the number of the estate's homes whose data is incomplete"`
 
 	Stage     string                `json:"stage" doc:"the code of the stage, the same as in the way (进展) of the estate or the lift"`
+	StageName string                `json:"stage_name" doc:"the label of the stage; a lift that is done without a recorded inspection (监督检验) is labelled 已结算" example:"施工"`
 	Since     *quantity.Date        `json:"since" format:"date" nullable:"true" doc:"the day on which the stage began"`
 	WorksDone *quantity.BasisPoints `json:"works_done_bp,omitempty" doc:"for an estate during its works: the progress of the works, in basis points"`
 
@@ -90,15 +91,14 @@ type BoardRow struct {
 	Money     *collect.Dues  `json:"-"`
 	LiftMoney *collect.Dues  `json:"-"`
 
-	step       *way.Step
-	project    *projects.View // nil if the estate has none, or it is stopped
-	stageWords string
-	vote       voting.VoteState
-	shown      project.Consent  // the row's consent result; of an estate, projects.Consents.Shown
-	asking     *project.Consent // a running or inconclusive survey to display instead of shown
-	reported   project.Consent  // the consent to display: asking if set, otherwise shown, with its turnout
-	running    []*model.Motion  // the running votes whose results the row's consents await
-	sealed     []*model.Motion  // the sealed votes on which the row's consents are based
+	step     *way.Step
+	project  *projects.View // nil if the estate has none, or it is stopped
+	vote     voting.VoteState
+	shown    project.Consent  // the row's consent result; of an estate, projects.Consents.Shown
+	asking   *project.Consent // a running or inconclusive survey to display instead of shown
+	reported project.Consent  // the consent to display: asking if set, otherwise shown, with its turnout
+	running  []*model.Motion  // the running votes whose results the row's consents await
+	sealed   []*model.Motion  // the sealed votes on which the row's consents are based
 }
 
 // doubtedWords is the progress board's warning that a vote's outcome could be changed by ballots that staff replaced or
@@ -153,7 +153,7 @@ func (s *Service) addChecklistSteps(ctx context.Context, caller model.Caller, ro
 
 func (r *BoardRow) setStage(code, words string, since quantity.Date) {
 	r.Stage = code
-	r.stageWords = words
+	r.StageName = words
 	if since != "" {
 		r.Since = &since
 	}

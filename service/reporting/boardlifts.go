@@ -44,7 +44,7 @@ func newLiftGrid(title string, rows []*BoardRow, now time.Time) document.Grid {
 			days = int64(max(now.Sub(r.Since.Start()), 0) / (24 * time.Hour))
 		}
 		next := cmp.Or(r.Next, &BoardStep{})
-		grid.Rows = append(grid.Rows, slices.Concat([]any{int64(i + 1), place, r.Name, r.Homes, r.stageWords, days},
+		grid.Rows = append(grid.Rows, slices.Concat([]any{int64(i + 1), place, r.Name, r.Homes, r.StageName, days},
 			listLiftVoteCells(r.Bar), []any{shareCell(r.Paid), next.Title, next.nameOffice(), next.DueOn}))
 	}
 	grid.Rows = append(grid.Rows, []any{"合计", "", fmt.Sprintf("%d个单元", len(rows)), homes})

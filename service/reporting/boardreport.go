@@ -122,7 +122,7 @@ func newBoardSheet(title string, rows []*BoardRow, changes *week) document.Repor
 			built = shareCell(row.WorksDone)
 		}
 		part.Rows = append(part.Rows, slices.Concat(
-			[]any{row.Name, row.Street, row.Community, row.Homes, row.stageWords, cellOf(row.Since), built},
+			[]any{row.Name, row.Street, row.Community, row.Homes, row.StageName, cellOf(row.Since), built},
 			listConsentCells(row), money,
 			[]any{cellOf(row.OverdueCases), joinLines(row.listWarnings()), joinLines(row.describeNext()),
 				joinLines(changes.listChanges(row))}))

@@ -9,7 +9,6 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
-	"gongdi/model/rule/lift"
 	"gongdi/model/rule/project"
 	"gongdi/service/complaints"
 	"gongdi/service/funds/dues"
@@ -218,7 +217,7 @@ func (s *Service) newLiftRow(caller model.Caller, estate *BoardRow, w *LiftWay) 
 	row := &BoardRow{EstateID: w.EstateID, UnitID: w.UnitID, LiftPlanID: w.PlanID, Name: w.Unit, Street: estate.Street,
 		Community: estate.Community, Homes: int64(len(w.State.Homes)), Next: s.newBoardStep(w.Next, caller),
 		PaidWithoutWorks: w.PaidWithoutWorks, vote: w.State.VoteState(), step: w.Next}
-	row.setStage(string(w.Stage), lift.StageNames[w.Stage], w.Since)
+	row.setStage(string(w.Stage), w.StageName, w.Since)
 	row.setLiftConsent(w.State)
 	if w.Check.IsOnlyBy(caller.ID) {
 		row.Next.Link = ""

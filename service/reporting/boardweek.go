@@ -82,7 +82,7 @@ var weekVouchers = []struct {
 func (w *week) listChanges(row *BoardRow) []string {
 	var changes []string
 	if row.Since != nil && *row.Since >= quantity.DateOf(w.from) {
-		changes = append(changes, "转为“"+row.stageWords+"”")
+		changes = append(changes, "转为“"+row.StageName+"”")
 	}
 	if row.Consent != nil {
 		changes = append(changes, w.listVoteChanges(row.vote.Motion, row.Consent.kindWords())...)

@@ -124,7 +124,7 @@ func (c *countySheet) newRow(number int, r *BoardRow) []sheetCell {
 	rate := projects.SumRates(r.Rate)
 	total, treasury := c.investment.addEstate(number, r.EstateID)
 	return slices.Concat(
-		[]sheetCell{{Value: int64(number)}, c.newNameCell(r), {Value: r.Homes}, {Value: r.stageWords},
+		[]sheetCell{{Value: int64(number)}, c.newNameCell(r), {Value: r.Homes}, {Value: r.StageName},
 			r.newSourceCell(), r.newCountCell(), r.newResultCell()},
 		listMoneyCells(r.Money, r.Lifts, r.LiftMoney),
 		[]sheetCell{total, treasury, c.newWorksCell(r), {Value: cases.Received}, {Value: cases.Unfinished},

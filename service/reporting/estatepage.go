@@ -26,8 +26,11 @@ type EstateLift struct {
 	UnitID string     `json:"unit_id"`
 	Unit   string     `json:"unit"`
 	Plans  int        `json:"plans" doc:"the number of the stairwell's lift plans that are not withdrawn"`
-	Step   model.Step `json:"step,omitempty" enum:"@lift_step" doc:"the furthest step that is completed"`
-	Next   *NextStep  `json:"next,omitempty" gorm:"-" doc:"the next step of the stairwell's leading plan; omitted if there is none"`
+	Step   model.Step `json:"step,omitempty" enum:"@lift_step" doc:"the furthest completed step of the stairwell's leading plan"`
+
+	StageName string `json:"stage_name,omitempty" doc:"the label of the leading plan's stage" example:"已结算"`
+
+	Next *NextStep `json:"next,omitempty" gorm:"-" doc:"the next step of the stairwell's leading plan; omitted if there is none"`
 }
 
 // EstateLedger holds the totals of one ledger, as shown on an estate's page: the money received, spent and left. The
@@ -51,8 +54,6 @@ ORDER BY n.created_at DESC, n.id DESC LIMIT @most`
 JOIN buildings b ON b.id = u.building_id LEFT JOIN lift_plans l ON l.unit_id = u.id AND l.stage = 'open'
 WHERE b.estate_id = @estate AND (l.id IS NOT NULL OR EXISTS (SELECT 1 FROM lift_campaigns c WHERE c.unit_id = u.id))
 GROUP BY u.id, b.sort_key, b.label, u.label ORDER BY b.sort_key, u.label`
-	liftStepsOnPage = `SELECT l.unit_id, x.step FROM lift_plans l JOIN lift_steps x ON x.plan_id = l.id
-WHERE l.area_code = @area AND l.estate_id = @estate AND l.stage = 'open' AND x.done_on <> ''`
 	liftLedgersOnPage = `SELECT 'lift' AS type, l.id, CONCAT(b.label, u.label) AS label FROM lift_plans l
 JOIN units u ON u.id = l.unit_id JOIN buildings b ON b.id = u.building_id
 WHERE b.estate_id = @estate ORDER BY b.sort_key, u.label, l.id`
@@ -61,19 +62,11 @@ WHERE b.estate_id = @estate ORDER BY b.sort_key, u.label, l.id`
 // ReadAffairs reads an estate's votes, notices, lifts and money.
 func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, error) {
 	var a EstateAffairs
-	var done []EstateLift
 	values := map[string]any{"estate": at.ID, "area": at.AreaCode, "most": MaxItemsOnEstatePage}
 	for query, into := range map[string]any{motionsOnPage: &a.Motions, noticesOnPage: &a.Notices,
-		liftsOnPage: &a.Lifts, liftStepsOnPage: &done, liftLedgersOnPage: &a.Money} {
+		liftsOnPage: &a.Lifts, liftLedgersOnPage: &a.Money} {
 		if err := s.DB.Read(ctx).Raw(query, values).Scan(into).Error; err != nil {
 			return nil, fmt.Errorf("read the page of estate %s: %w", at.ID, err)
-		}
-	}
-	for i, lift := range a.Lifts {
-		for _, step := range model.Steps {
-			if slices.Contains(done, EstateLift{UnitID: lift.UnitID, Step: step.Code}) {
-				a.Lifts[i].Step = step.Code
-			}
 		}
 	}
 	err := s.setNextOfLifts(ctx, at, a.Lifts)
@@ -86,8 +79,8 @@ func (s *Service) ReadAffairs(ctx context.Context, at *Estate) (*EstateAffairs, 
 	return &a, s.Voting.MarkNoticeTitles(ctx, a.Notices)
 }
 
-// setNextOfLifts fills in the next step (下一步) of each stairwell's lift. A stairwell with rival lift plans is
-// represented by one of them.
+// setNextOfLifts fills in the progress and next step (下一步) of each stairwell's lift. A stairwell with rival plans
+// is represented by one of them.
 func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []EstateLift) error {
 	if len(lifts) == 0 {
 		return nil
@@ -95,8 +88,15 @@ func (s *Service) setNextOfLifts(ctx context.Context, at *Estate, lifts []Estate
 	ways, err := s.ListLiftWays(ctx, LiftFilter{Area: at.AreaCode, EstateID: at.ID})
 	for _, w := range ways {
 		i := slices.IndexFunc(lifts, func(l EstateLift) bool { return l.UnitID == w.UnitID })
-		if i >= 0 && w.PlanID == w.LeadingID {
-			lifts[i].Next = (*NextStep)(w.Next)
+		if i < 0 || w.PlanID != w.LeadingID {
+			continue
+		}
+		lifts[i].Next = (*NextStep)(w.Next)
+		lifts[i].StageName = w.StageName
+		for _, step := range w.Facts.ListSteps() {
+			if step.DoneOn != "" && w.Facts.WithdrawnOn == "" {
+				lifts[i].Step = model.Step(step.Code)
+			}
 		}
 	}
 	return err

@@ -83,6 +83,34 @@ func (l *liftAccount) fixedTerms(shares ...int) map[string]any {
 	return terms
 }
 
+func (l *liftAccount) recordOutside(kind string) apitest.Answer {
+	l.T.Helper()
+	return recorder{l.street, l.colleague}.record("", kind, fields{"scope": fields{"type": "unit", "id": l.unit}, "lift_plan_id": l.plan})
+}
+
+// newSignedWithPaper returns a lift in force whose last home signed on paper.
+func newSignedWithPaper(h *apitest.App) *liftAccount {
+	l := newVotedLift(h, sixOf(50_000)...)
+	for i := range 5 {
+		l.signShare(i, 1)
+	}
+	sheet := l.Post(l.clerk, l.at("/sheets"), l.newSheet(l.home(5), 1)).Want(201).Text("id")
+	l.Post(l.colleague, l.at("/sheets/"+sheet+"/confirm"), nil).Want(204)
+	return l
+}
+
+// publicise posts the plan's first version for ten days, and returns the notice's id.
+func (l *liftAccount) publicise() string {
+	return l.publicity("", fields{"subject": "lift_scheme", "publicity_days": 10, "audience": fields{"type": "unit", "id": l.unit},
+		"about": fields{"type": "lift_plan", "id": l.plan, "version": 1}})
+}
+
+// passPublicity lets two weeks pass, after which the clerk has to log in again.
+func (l *liftAccount) passPublicity() {
+	l.Wait(14 * 24 * time.Hour)
+	l.clerk = l.Staff(model.RoleStreet, apitest.Street)
+}
+
 func (l *liftAccount) revise(shares ...int) {
 	l.T.Helper()
 	terms := l.fixedTerms(shares...)

@@ -7,11 +7,6 @@ import (
 	"gongdi/model"
 )
 
-func (l *liftAccount) recordOutside(kind string) apitest.Answer {
-	l.T.Helper()
-	return recorder{l.street, l.colleague}.record("", kind, fields{"scope": fields{"type": "unit", "id": l.unit}, "lift_plan_id": l.plan})
-}
-
 func (l *liftAccount) enterOldSheet(day string, homes ...int) apitest.Answer {
 	var lines []fields
 	for _, i := range homes {

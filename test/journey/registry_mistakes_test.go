@@ -89,7 +89,7 @@ func TestMistakenPicturesAreReplaced(t *testing.T) {
 			{"project-papers", "files", of("projects") + "/papers", 422},
 			{"project-reports", "files", of("projects") + "/reports", 204},
 			{"meetings", "files", of("meetings"), 204},
-			{"lift-plans", "scheme", of("lift-plans") + "/page", 422},
+			{"lift-plans", "scheme", of("lift-plans") + "/page", 204},
 			{"estates", "worn", of("estates") + "/eligibility", 204},
 			{"estates", body, of("estates") + "/management", 422},
 		} {

@@ -49,8 +49,8 @@ func TestAFormKeepsWhatItOverwrites(t *testing.T) {
 			e.patch(body, fields{"recorded_on": day, "reason": "见回执"}).Want(200)
 		}
 		put(e.path+"/findings", object{"findings": []object{{"aspect": "worn", "answer": "unknown"}}})
-		put(plan+"/steps/scheme", object{"note": "已送审"})
-		e.Put(e.clerk, plan+"/steps/scheme", object{"done_on": e.day(0)}).Code(409, "gate_unmet")
+		put(plan+"/steps/assessment", object{"note": "已送审"})
+		e.Put(e.clerk, plan+"/steps/assessment", object{"done_on": e.day(0)}).Code(409, "gate_unmet")
 
 		moved := ":" + e.day(-2) + ">" + e.day(-1)
 		e.wantHistory(plan, "修改办理进度|意愿摸底的完成日期"+moved)

@@ -4,6 +4,7 @@ import (
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/model/rule/lift"
 	"gongdi/service/lifts"
 )
 
@@ -12,6 +13,8 @@ type LiftStepBody struct {
 	Step       model.Step        `json:"step" enum:"@lift_step"`
 	Name       string            `json:"name"`
 	Department string            `json:"department"`
+	Stage      lift.Stage        `json:"stage" enum:"@lift_stage" doc:"the stage under which the step stands"`
+	Automatic  bool              `json:"automatic" doc:"true if the records complete the step by themselves, with their date, so that it needs no input; status says whether they have" example:"true"`
 	Status     string            `json:"status" enum:"waiting,under_way,done"`
 	BegunOn    quantity.Date     `json:"begun_on,omitempty" format:"date"`
 	DoneOn     quantity.Date     `json:"done_on,omitempty" format:"date"`
@@ -27,7 +30,7 @@ func LiftStep(w lifts.StepProgress) LiftStepBody {
 	b := LiftStepBody{
 		Step: w.Code, Name: w.Name, Department: w.Department, Status: "waiting", BegunOn: w.Row.BegunOn,
 		DoneOn: w.Row.DoneOn, Note: w.Row.Note,
-		Needs: w.Gates, After: w.After, Unmet: w.Unmet,
+		Needs: w.Gates, After: w.After, Unmet: w.Unmet, Stage: w.Stage, Automatic: w.IsAutomatic,
 	}
 	switch {
 	case b.DoneOn != "":

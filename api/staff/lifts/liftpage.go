@@ -71,7 +71,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPat
 	if err != nil {
 		return nil, err
 	}
-	steps, err := h.Lifts.StepsIn(h.Lifts.DB.Read(ctx), own)
+	steps, err := lifts.ListSteps(h.Lifts.DB.Read(ctx), own, *w.Facts)
 	if err != nil {
 		return nil, err
 	}

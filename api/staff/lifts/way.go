@@ -19,12 +19,11 @@ func (h *handlers) registerWay(a *api.API) {
 
 type liftWayBody struct {
 	Stage     lift.Stage                      `json:"stage" enum:"@lift_stage"`
+	StageName string                          `json:"stage_name" doc:"the label of the stage; the stage done is labelled 已结算 until an inspection (监督检验) is recorded" example:"已结算"`
 	Since     *quantity.Date                  `json:"since" format:"date" doc:"the date on which the stage began; null if unknown"`
 	Next      api.Maybe[waybody.NextStepBody] `json:"next" doc:"the next step; null if there is nothing to do"`
 	Lacking   []lift.Omission                 `json:"lacking" doc:"the items that are still missing, usually from earlier stages"`
 	LeadingID string                          `json:"leading_plan_id" doc:"the id of the lift plan that represents the stairwell among its variants"`
-	BegunOn   quantity.Date                   `json:"step_begun_on,omitempty" format:"date" doc:"the suggested start date of the official step to be recorded next, if other records provide one"`
-	DoneOn    quantity.Date                   `json:"step_done_on,omitempty" format:"date" doc:"the suggested completion date of the official step to be recorded next, if other records provide one"`
 
 	PaidWithoutWorks bool `json:"paid_without_works" doc:"true if at least half of the cost has been spent, neither a step nor a settlement shows any construction, and the plan is not withdrawn" example:"false"`
 }
@@ -42,8 +41,8 @@ func (h *handlers) answerWay(ctx context.Context, w *reporting.LiftWay) (*api.Bo
 	if err != nil {
 		return nil, err
 	}
-	body := liftWayBody{Stage: w.Stage, Next: next, Lacking: w.Lacking,
-		LeadingID: w.LeadingID, BegunOn: w.BegunOn, DoneOn: w.DoneOn, PaidWithoutWorks: w.PaidWithoutWorks}
+	body := liftWayBody{Stage: w.Stage, StageName: w.StageName, Next: next, Lacking: w.Lacking,
+		LeadingID: w.LeadingID, PaidWithoutWorks: w.PaidWithoutWorks}
 	if w.Since != "" {
 		body.Since = &w.Since
 	}

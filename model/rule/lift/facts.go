@@ -23,7 +23,8 @@ type Facts struct {
 	Vote      way.Vote
 	Agreement Agreement
 	Publicity Publicity
-	Steps     []OfficialStep // all official steps, in order
+	Steps     []OfficialStep // all official steps, in order, as staff recorded them; see ListSteps
+	Wishes    Period         // the days of the owners' first and last wishes; only ListSteps reads it
 	Money     Money
 	Concerns  []Concern // owners' unanswered objections outside the publicity period, earliest deadline first
 
@@ -32,15 +33,18 @@ type Facts struct {
 
 	Withdrawal, Revision, Signatures PendingCheck
 
-	Records         way.OpenRecords
-	IsVoteOutside   bool // Vote comes from an offline record (线下登记), and has no ID
-	AwaitsOldSheets bool // the vote was held offline, and no home's signature is recorded yet
+	Records          way.OpenRecords
+	IsVoteOutside    bool // Vote comes from an offline record (线下登记), and has no ID
+	IsRecordObjected bool // an objection to that record is unanswered
+	AwaitsOldSheets  bool // the vote was held offline, and no home's signature is recorded yet
 }
 
 // Agreement is the signing progress of a lift's cost agreement.
 type Agreement struct {
 	Missing                     []string // the rooms whose signature or consent is missing
 	Refused                     []string // the rooms in Missing that have refused this version
+	Denied                      []string // the rooms whose signature or consent an owner denies (否认), until the ruling
+	LacksStruck                 bool     // a room in Missing had its signature struck (作废); loaded only if staff recorded the step
 	InForce                     bool
 	FirstSignedOn, LastSignedOn quantity.Date
 }
@@ -52,6 +56,9 @@ type Publicity struct {
 	BeginsOn, EndsOn  quantity.Date
 	Objections        int    // number of objections that block the lift
 	ObjectedNoticeID  string // a notice that has a blocking objection
+
+	LastHandledOn    quantity.Date // the latest day on which an objection was handled
+	IsRecordObjected bool          // the period comes from an offline record (线下登记) with an unanswered objection
 }
 
 // Concern is a case (诉求) in which an owner objects to a lift plan. It is separate from the written objections to the
@@ -66,6 +73,7 @@ type Concern struct {
 // construction.
 type OfficialStep struct {
 	Code, Name, Department string
+	After                  []string // the codes of the steps that must be done first
 	NeedsPaper             bool
 	BegunOn, DoneOn        quantity.Date
 }

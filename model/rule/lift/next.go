@@ -232,12 +232,12 @@ func (f *Facts) nextOfPayment() *way.Step {
 	return step
 }
 
-// findOpenStep returns the first official step that the lift needs and that is not done; nil for none.
-func (f *Facts) findOpenStep() *OfficialStep {
-	for i, s := range f.Steps {
+// findOpenStep returns the first official step that the lift needs and that staff have yet to record; nil for none.
+func (f *Facts) findOpenStep() *StepStatus {
+	for _, s := range f.ListSteps() {
 		isOptional := s.Code == "intents" || s.Code == "operation" || s.Code == "subsidy" && f.Subsidy == 0
-		if s.DoneOn == "" && !isOptional {
-			return &f.Steps[i]
+		if s.DoneOn == "" && !isOptional && !s.IsAutomatic {
+			return &s
 		}
 	}
 	return nil
@@ -249,11 +249,16 @@ func (f *Facts) nextOfficialStep() *way.Step {
 		return nil
 	}
 	if f.indexOf(s.Code) < f.indexOf("construction") {
-		// A built lift whose records do not meet the steps' conditions cannot complete those steps afterwards.
-		isBlocked := !f.Agreement.InForce || !f.isPublicityOver() || f.Publicity.Objections > 0
-		if f.isSettled() || f.isBuilding() && isBlocked && f.doneOn("permit") == "" {
+		// A lift that went ahead although its records do not meet the steps' conditions cannot complete those steps.
+		isBlocked := !f.isCleared() && f.doneOn("permit") == ""
+		if f.isSettled() || isBlocked {
 			return nil
 		}
+	}
+	if words := f.Agreement.DescribeDenied(); words != "" && s.Code == "permit" {
+		step := f.at("/doubts", "wait_denial", "等待核实签字", words+"。核实以前不能办结“"+s.Name+"”。", "查看待核实")
+		step.Waiting = true
+		return step
 	}
 	detail := "经办：" + s.Department + "。办完后请登记日期。"
 	if s.NeedsPaper {

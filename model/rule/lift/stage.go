@@ -36,15 +36,15 @@ var StageNames = map[Stage]string{Planning: "方案", Voting: "表决", Signing:
 
 // Way is the progress of a lift plan (进展): its stage, its next step and anything still missing.
 type Way struct {
-	Stage   Stage
-	Since   quantity.Date // empty if unknown
-	Next    *way.Step     // nil when nothing is to be done
-	Lacking []Omission
+	Stage     Stage
+	StageName string        // the stage's label; see nameStage
+	Since     quantity.Date // empty if unknown
+	Next      *way.Step     // nil when nothing is to be done
+	Lacking   []Omission
 
 	PaidWithoutWorks bool // half of the cost is spent, and neither a step nor a settlement shows any works
 
-	Check           PendingCheck  // the staff who entered the item that Next asks to check
-	BegunOn, DoneOn quantity.Date // suggested dates for the official step that Next records, taken from other records
+	Check PendingCheck // the staff who entered the item that Next asks to check
 }
 
 // Omission is something that a lift plan still lacks (还缺), usually from an earlier stage.
@@ -74,15 +74,25 @@ func FindWay(f *Facts) Way {
 	if len(w.Check) == 0 {
 		w.Next = f.putConcernsFirst(w.Next)
 	}
-	if w.Next != nil && w.Next.Code == "record_step" {
-		w.BegunOn, w.DoneOn = f.knownDates(w.Next.TargetID)
-	}
+	w.StageName = f.nameStage(w.Stage)
 	w.Lacking = slices.DeleteFunc(f.listOmissions(), func(o Omission) bool { return rank(o.Stage) >= rank(w.Stage) })
 	if n := len(f.Concerns); n > 0 {
 		w.Lacking = append(w.Lacking, Omission{Code: "concerns", Message: fmt.Sprintf("%d 件业主意见没有答复", n), Stage: w.Stage})
 	}
 	w.PaidWithoutWorks = w.Stage != GivenUp && !f.isBuilding() && IsHalfSpent(f.Money.Spent, f.Cost)
 	return w
+}
+
+// IsInspected reports whether staff have recorded that the lift passed its inspection (监督检验).
+func (f *Facts) IsInspected() bool { return f.doneOn("inspection") != "" }
+
+// nameStage returns a stage's label. Closed accounts do not show that a lift is safe to use, so the last stage is only
+// called 已结算 until the inspection is recorded.
+func (f *Facts) nameStage(stage Stage) string {
+	if stage == Done && !f.IsInspected() {
+		return "已结算"
+	}
+	return StageNames[stage]
 }
 
 func rank(stage Stage) int { return slices.Index(Stages, stage) }
@@ -141,8 +151,13 @@ func (f *Facts) FindBuiltDay() quantity.Date {
 	return day
 }
 
+// isCleared reports whether the agreement is in force and the publicity period has ended without an open objection.
+func (f *Facts) isCleared() bool {
+	return f.Agreement.InForce && f.isPublicityOver() && f.Publicity.Objections == 0
+}
+
 func (f *Facts) findStage() (Stage, quantity.Date) {
-	isCleared := f.Agreement.InForce && f.isPublicityOver() && f.Publicity.Objections == 0
+	isCleared := f.isCleared()
 	var clearedOn quantity.Date
 	if isCleared {
 		clearedOn = max(f.Publicity.EndsOn.AddDays(1), f.Agreement.LastSignedOn)
@@ -190,6 +205,9 @@ func (f *Facts) listOmissions() []Omission {
 	if n := len(f.Agreement.Missing); n > 0 {
 		add(Signing, "signatures", fmt.Sprintf("%d 户没有签字", n))
 	}
+	if words := f.Agreement.DescribeDenied(); words != "" {
+		add(Signing, "denied_signatures", words)
+	}
 	switch {
 	case f.Publicity.EndsOn == "":
 		add(Publicising, "publicity", "现行版本没有公示")
@@ -216,23 +234,3 @@ var lastSteps = []struct {
 	stage Stage
 	code  string
 }{{Approval, "notification"}, {Works, "construction"}, {Acceptance, "registration"}}
-
-// knownDates returns the start and completion dates of a lift's official step (办理步骤) that the system can derive from
-// its own records: the plan, the vote, the signed agreement or the publicity notice. For other steps it returns empty
-// dates.
-func (f *Facts) knownDates(code string) (begunOn, doneOn quantity.Date) {
-	switch code {
-	case "scheme":
-		if f.IsVoteOutside { // the real plan predates its entry in this system
-			return "", ""
-		}
-		return f.CreatedOn, f.CreatedOn
-	case "vote":
-		return f.Vote.PublishedOn, f.Vote.SealedOn
-	case "agreement":
-		return f.Agreement.FirstSignedOn, f.Agreement.LastSignedOn
-	case "publicity":
-		return f.Publicity.BeginsOn, f.Publicity.EndsOn
-	}
-	return "", ""
-}

@@ -17,7 +17,11 @@ func newFacts(changes ...change) *lift.Facts {
 	f := &lift.Facts{PlanID: "plan", UnitID: "unit", Today: "2026-10-12", CreatedOn: "2026-01-05", Variants: 1, Cost: 300}
 	f.Agreement.Missing = []string{"201", "301"}
 	for _, s := range model.Steps {
-		f.Steps = append(f.Steps, lift.OfficialStep{Code: string(s.Code), Name: s.Name, Department: s.Department})
+		step := lift.OfficialStep{Code: string(s.Code), Name: s.Name, Department: s.Department}
+		for _, before := range s.After {
+			step.After = append(step.After, string(before))
+		}
+		f.Steps = append(f.Steps, step)
 	}
 	all(changes...)(f)
 	return f
@@ -74,6 +78,8 @@ func billsOpen(f *lift.Facts)  { f.Money.UnpaidBills = 20 }
 func withdrawn(f *lift.Facts)  { f.WithdrawnOn = "2026-08-01" }
 func outvoted(f *lift.Facts)   { f.RivalID = "other" }
 func subsidised(f *lift.Facts) { f.Subsidy = 50 }
+
+func denied(f *lift.Facts) { f.Agreement.Denied = []string{"201"} }
 
 func concerned(f *lift.Facts) { f.Concerns = []lift.Concern{{CaseID: "case", DueOn: "2026-10-14"}} }
 
@@ -146,8 +152,9 @@ func TestStageAndNextStep(t *testing.T) {
 		{"payments wait through their last day", all(cleared, dueOn("2026-10-12")), "payment collect_payments …"},
 		{"nobody waits for homes that were not told where to pay", all(cleared, func(f *lift.Facts) { f.Money.Paid = 1 }), "payment collect_payments"},
 		{"late payments are a task", all(cleared, dueOn("2026-10-11")), "payment collect_payments"},
-		{"a paid lift begins its official steps", paid, "approval record_step scheme"},
+		{"a paid lift begins its official steps", paid, "approval record_step assessment"},
 		{"a step that a department has begun waits", all(paid, doneUpTo("assessment"), begun("permit")), "approval record_step permit …"},
+		{"a denied signature holds up the permit", all(paid, doneUpTo("assessment"), denied), "approval wait_denial …"},
 		{"works follow the notification", all(paid, doneUpTo("notification")), "works record_step construction"},
 		{"inspection follows the works", all(paid, doneUpTo("construction")), "acceptance record_step inspection"},
 		{"an expected subsidy is recorded", all(built, subsidised), "settlement record_step subsidy"},
@@ -182,15 +189,15 @@ func TestStageAndNextStep(t *testing.T) {
 		{"a paid lift still needs its publicity for the permit", all(agreed, allPaid), "payment post_publicity"},
 		{"a design fee does not end that need", all(agreed, allPaid, spent(149)), "payment post_publicity"},
 		{"nor does half of the cost", all(agreed, allPaid, spent(150)), "payment post_publicity"},
-		{"the whole cost does not move a lift past its approval", all(paid, spent(300)), "approval record_step scheme"},
-		{"nor does a settlement that only asks for money", all(paid, spent(59), settled, billsOpen), "approval record_step scheme"},
+		{"the whole cost does not move a lift past its approval", all(paid, spent(300)), "approval record_step assessment"},
+		{"nor does a settlement that only asks for money", all(paid, spent(59), settled, billsOpen), "approval record_step assessment"},
 		{"one that leaves a quarter of the bills does", all(agreed, allPaid, spent(60), settled, billsOpen), "works record_expenses"},
 		{"a paid and settled lift is not told to begin its publicity", all(agreed, allPaid, spent(280), settled), "done"},
-		{"nor to record its scheme", all(paid, spent(280), settled), "done"},
+		{"nor to record its assessment", all(paid, spent(280), settled), "done"},
 		{"an early settlement leaves the registration to be done", all(paid, doneUpTo("acceptance"), spent(280), settled), "settlement record_step registration"},
 		{"a top-up during the works does not end them", all(paid, doneUpTo("notification"), spent(200), settled, billsOpen, owed(20)), "works record_step construction"},
 		{"an unpaid share does not hold up approvals that have begun", all(cleared, doneUpTo("assessment")), "approval record_step permit"},
-		{"works that began early catch up on their records", all(paid, begun("construction")), "works record_step scheme"},
+		{"works that began early catch up on their records", all(paid, begun("construction")), "works record_step assessment"},
 		{"a lift entered after it was built is not put to the vote", all(allPaid, spent(280), begun("construction"), enteredLate), "works settle …"},
 		{"one that was only paid for is", all(allPaid, spent(280)), "plan ask_owners"},
 		{"a revision during the works is", all(paid, doneUpTo("notification"), spent(200), lapsed, vote(way.NoVote)), "works ask_owners"},
@@ -256,10 +263,50 @@ func TestMoneyPaidIsNotWorkDone(t *testing.T) {
 	}
 }
 
-func TestAStepIsProposedTheDatesOfItsRecords(t *testing.T) {
-	w := lift.FindWay(newFacts(paid, doneUpTo("vote")))
-	if w.BegunOn != "2026-03-05" || w.DoneOn != "2026-03-09" {
-		t.Errorf("%+v", w)
+func TestTheRecordsCompleteTheStepsThatTheyProve(t *testing.T) {
+	const early = "scheme 01-05, vote 03-01"
+	const late = "publicity 04-10, objections 04-10"
+	wished := func(f *lift.Facts) { f.Wishes = lift.Period{BegunOn: "2026-01-01", DoneOn: "2026-02-02"} }
+	recorded := func(f *lift.Facts) { f.Record("agreement", "", "2026-06-01") }
+	for _, c := range []struct {
+		name  string
+		facts change
+		want  string
+	}{
+		{"a plan proves itself", all(), "scheme 01-05"},
+		{"the wishes end with the plan", wished, "intents 01-05, scheme 01-05"},
+		{"a running vote proves nothing", vote(way.Open), "scheme 01-05"},
+		{"nor does a publicity without a vote", publicityUntil("2026-04-10"), "scheme 01-05"},
+		{"nor an offline vote with an objection", all(passed, func(f *lift.Facts) { f.IsRecordObjected = true }), "scheme 01-05"},
+		{"a publicity runs through its last day", all(passed, publicityUntil("2026-10-12")), early},
+		{"each step has the date of its records", cleared, early + ", agreement 03-09, " + late},
+		{"an open objection leaves its step open", all(cleared, objected), early + ", agreement 03-09, publicity 04-10"},
+		{"the last answer dates the objections", all(cleared, func(f *lift.Facts) { f.Publicity.LastHandledOn = "2026-04-20" }),
+			early + ", agreement 03-09, publicity 04-10, objections 04-20"},
+		{"a recorded date prevails", all(agreed, recorded), early + ", agreement 06-01"},
+		{"but not on a denied signature", all(cleared, recorded, denied), early + ", " + late},
+		{"nor on a struck one", all(passed, recorded, func(f *lift.Facts) { f.Agreement.LacksStruck = true }), early},
+	} {
+		var done []string
+		for _, s := range newFacts(c.facts).ListSteps() {
+			if s.DoneOn != "" {
+				done = append(done, s.Code+" "+string(s.DoneOn[5:]))
+			}
+			if !slices.Contains(lift.Stages, s.Stage) {
+				t.Errorf("step %s has no stage", s.Code)
+			}
+		}
+		if got := strings.Join(done, ", "); got != c.want {
+			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
+		}
+	}
+}
+
+func TestALiftIsCompleteOnlyWithItsInspection(t *testing.T) {
+	for want, facts := range map[string]change{"已结算": all(paid, spent(280), settled), "已完成": all(built, settled)} {
+		if w := lift.FindWay(newFacts(facts)); w.Stage != lift.Done || w.StageName != want {
+			t.Errorf("want %s: %+v", want, w)
+		}
 	}
 }
 

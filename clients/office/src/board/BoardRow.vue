@@ -41,8 +41,8 @@ const rateLink = computed((): { to: string; right: string } => {
 })
 
 const stageName = computed((): string => {
-  const { stage, works_done_bp: built } = props.row
-  return props.stages.words[stage] + (built ? ' ' + percentOf(built) : '')
+  const { stage_name: name, works_done_bp: built } = props.row
+  return name + (built ? ' ' + percentOf(built) : '')
 })
 
 const stageAge = computed((): string => {

@@ -12,7 +12,8 @@ function newStages(words: Record<string, string>): Stages {
 }
 
 export const ESTATE_STAGES = newStages(CODES.estate_stage)
-export const LIFT_STAGES = newStages(CODES.lift_stage)
+// One lift's last stage has the label that the server gives it; this one names both in a filter.
+export const LIFT_STAGES = newStages({ ...CODES.lift_stage, done: '已结算或完成' })
 
 /** The index of a stage along the way: their number when all are done, and -1 for one that is not on it. */
 export const indexOfStage = ({ along }: Stages, stage: string): number =>
