@@ -64,8 +64,12 @@ func withTotal(sources []SourceTotal) []SourceTotal {
 
 // WritePledges writes the pledge list (认缴清单) as an A4 PDF.
 func WritePledges(w io.Writer, l PledgeList) error {
-	return writeSheet(w, l.Purpose+"认缴清单", func(s *sheet) {
-		s.drawTitle(l.Purpose, "认缴清单")
+	title := "认缴清单"
+	if l.Lift {
+		title = "出资清单"
+	}
+	return writeSheet(w, l.Purpose+title, func(s *sheet) {
+		s.drawTitle(l.Purpose, title)
 		for _, line := range l.Collections {
 			s.drawPlain(line)
 		}

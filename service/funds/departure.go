@@ -20,10 +20,10 @@ var DescribeUnchangedPledges = endings.Consequence{
 			return err
 		}
 		if len(rows) > 0 {
-			r.Describe("已有的 %d 笔认缴和已到账的款项不变", len(rows))
+			r.Describe("已有的 %d 笔出资和已到账的款项不变", len(rows))
 		}
 		if r.Kind == registry.KindDeath && slices.ContainsFunc(rows, func(p model.Pledge) bool { return p.IsGift() }) {
-			r.Describe("去世者个人自愿认缴而未交的款项，不向家人催缴")
+			r.Describe("去世者个人答应出而未交的款项，不向家人催缴")
 		}
 		return nil
 	}),

@@ -59,7 +59,7 @@ func (s *Service) LapseIntentions() endings.Consequence {
 	review := registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		lapsed, err := s.reviewIntentions(r.Tx, "property_id IN ?", d.Homes)
 		if lapsed > 0 {
-			r.Describe("原产权人尚未签约的 %d 笔电梯认缴失效，不再计入认缴总额；已到账的款项在本户重新认缴或签约后接着算", lapsed)
+			r.Describe("原产权人尚未签约的 %d 笔电梯出资失效，不再计入总额；已到账的款项在本户重新答应或签约后接着算", lapsed)
 		}
 		return err
 	})

@@ -59,7 +59,7 @@ var (
 	// LapseWords maps each reason why a pledge lapses (失效) to the Chinese label that staff see.
 	LapseWords = map[Lapse]string{
 		LapseMotion: "表决未通过或已失效", LapseChanged: "方案已变更", LapseWithdrawn: "方案已撤回", LapseShare: "分摊额超过所附上限",
-		LapseHomes: "出资户数少于所附条件", LapseVariant: "另一个方案已生效", LapseOwnerLeft: "认缴人签约前已过户或去世",
+		LapseHomes: "出资户数少于所附条件", LapseVariant: "另一个方案已生效", LapseOwnerLeft: "出资人签约前已过户或去世",
 	}
 	// ContributorWords maps each kind of contributor to the Chinese label that staff see.
 	ContributorWords = map[model.Contributor]string{

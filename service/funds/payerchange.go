@@ -127,7 +127,7 @@ func (s *Service) ChangePledgePayer(r *endings.Run) error {
 		}
 		p.Payer = c.to
 		err = r.Tx.Exec("UPDATE vouchers SET payer = ? WHERE pledge_id = ? AND payer = ?", c.to, p.ID, was).Error
-		r.Describe("这笔认缴连同已到账的款项改记到 %s 名下", c.describe(c.to))
+		r.Describe("这笔出资连同已到账的款项改记到 %s 名下", c.describe(c.to))
 	case c.to == model.UnknownPayer:
 		p.KeptBy = ""
 	default:

@@ -39,7 +39,7 @@ func (s *Service) nameHolders(db *gorm.DB, all []PledgeView) error {
 		case !h.isAgreed(p) && h.isPersonal(&p.Pledge):
 			p.Holder.Note = "已去世，不催缴"
 		case !h.isAgreed(p):
-			p.Holder.Note = "过户前的认缴，不催缴"
+			p.Holder.Note = "过户前答应的，不催缴"
 		case promiser != model.UnknownPayer && !promiser.Overlaps(holder):
 			p.Holder.Note = "过户后承接"
 		case holder != model.UnknownPayer && !holder.Overlaps(h.owners()) && !h.isOwner(p.ResidentID):

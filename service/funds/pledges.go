@@ -22,7 +22,7 @@ var (
 	ErrVersionPast     = fault.New(fault.Conflict, "plan_outdated", "方案已有新版本，请看过以后再答应出钱")
 	ErrSigned          = fault.New(fault.Conflict, "agreement_signed", "本户已签署费用分摊协议，答应出的钱不能再撤回或更改")
 	ErrPledgeOver      = fault.New(fault.Conflict, "pledge_over", "这笔钱已经撤回、失效或退还")
-	ErrOwnerHasPledged = fault.New(fault.Conflict, "owner_has_pledged", "产权人已经自己认缴；如要更改，请由本人办理，或者先代为撤回")
+	ErrOwnerHasPledged = fault.New(fault.Conflict, "owner_has_pledged", "产权人已经自己答应出资；如要更改，请由本人办理，或者先代为撤回")
 	ErrMoneyCameIn     = fault.New(fault.Conflict, "money_came_in", "这笔钱已有到账登记，请与社区联系办理")
 	ErrPledgeConfirmed = fault.New(fault.Conflict, "pledge_confirmed", "这笔钱已经确认")
 )

@@ -56,11 +56,11 @@ func (s *Service) passOnShares(r *endings.Run, d *registry.Departure) error {
 	}
 	r.Describe("已到账的款项仍记在交款人名下，原产权人只能看到自己交的部分")
 	if slices.ContainsFunc(all, func(p PledgeView) bool { return p.IsGift() && !p.Standing.isOver() }) {
-		r.Describe("个人自愿的出资仍归认缴人，不向新产权人催缴，新产权人也看不到")
+		r.Describe("个人自愿的出资仍归出资人，不向新产权人催缴，新产权人也看不到")
 	}
 	for _, p := range all {
 		if p.signed && p.KeptBy == "" && (!p.Standing.isOver() || p.Standing.Received > p.Standing.Refunded) {
-			r.Describe("%s的电梯分摊款随房屋转移：未交的 %s 元和今后的退款归新产权人；双方另有约定的，请在认缴清单的“凭证”里登记",
+			r.Describe("%s的电梯分摊款随房屋转移：未交的 %s 元和今后的退款归新产权人；双方另有约定的，请在电梯页面“收支明细”里这一户的“凭证”里登记",
 				p.Label, p.MoneyToCome())
 		}
 	}

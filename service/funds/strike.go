@@ -43,7 +43,7 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	if p.IsUnpriced() {
 		r.Describe("本户%s的认缴撤回", p.describeOffer())
 	} else {
-		r.Describe("本户 %s 元的认缴撤回，不再催缴", p.Standing.Pledged)
+		r.Describe("本户答应出的 %s 元撤回，不再催缴", p.Standing.Pledged)
 	}
 	if err := withdrawPledge(r.Tx, row.ID, r.Now); err != nil {
 		return err
@@ -52,7 +52,7 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	if err != nil || p.Standing.Received == p.Standing.Refunded {
 		return err
 	}
-	return r.AddTask(row.Label+"作废的认缴已有款项到账，请核实交款人后退还", linkToLedger(row))
+	return r.AddTask(row.Label+"作废的出资已有款项到账，请核实交款人后退还", linkToLedger(row))
 }
 
 // StrikeTopUp revokes a home's agreement to pay extra for a lift (补交), after that agreement was ruled invalid (作废). It

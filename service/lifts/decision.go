@@ -38,7 +38,7 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 }
 
 func addReviewTask(r *endings.Run, p votedPlan) error {
-	text := fmt.Sprintf("%s“%s”的协议和认缴随表决失效，请决定重新表决还是撤回方案，并处理已收款项和工程", p.UnitLabel, p.Title)
+	text := fmt.Sprintf("%s“%s”的协议和答应的出资随表决失效，请决定重新表决还是撤回方案，并处理已收款项和工程", p.UnitLabel, p.Title)
 	return r.AddTask(text, "/lifts/"+p.UnitID+"?plan="+p.ID)
 }
 

@@ -161,9 +161,9 @@ func (s *Service) markOfHome(r *endings.Run, plan *model.LiftPlan, home string, 
 		return s.reconcile(r.Tx, plan.UnitID, "")
 	}
 	if after.Owes(home) {
-		r.Describe("本户 %s 元的认缴随之恢复", own.Share.Bill())
+		r.Describe("本户应出的 %s 元随之恢复", own.Share.Bill())
 	} else {
-		r.Describe("本户 %s 元的认缴随之撤回，已到账的款项应当退还", own.Share.Bill())
+		r.Describe("本户应出的 %s 元随之撤回，已到账的款项应当退还", own.Share.Bill())
 	}
 	if after.PaysEarlier(home) {
 		if err := s.Pledges.FollowSignature(r.Tx, after.Earlier.Plan, after.Earlier.Home(home).Agreement); err != nil {

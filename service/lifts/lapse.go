@@ -151,7 +151,7 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 		return err
 	}
 	if state.HasEnded() {
-		r.Describe("电梯方案“%s”的签署和认缴不恢复：表决仍无效，或者另一个方案已经生效", p.Title)
+		r.Describe("电梯方案“%s”的签署和答应的出资不恢复：表决仍无效，或者另一个方案已经生效", p.Title)
 		return nil
 	}
 	stayOut, err := s.Pledges.RestoreLapsed(r.Tx, state.Plan, &r.Ending)
@@ -170,9 +170,9 @@ func (s *Service) restoreLapsed(r *endings.Run, p votedPlan) error {
 	if err := s.Pledges.ReviewIntentions(r.Tx, p.ID); err != nil {
 		return err
 	}
-	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和认缴恢复；其间办过退款的不恢复。撤销以前有结算的随之恢复，其间的结算失效", p.Title)
+	r.Describe("电梯方案“%s”上因这次撤销而失效的签署和答应的出资恢复；其间办过退款的不恢复。撤销以前有结算的随之恢复，其间的结算失效", p.Title)
 	if len(stayOut) > 0 {
-		r.Describe("%d 户须重新签署或认缴", len(stayOut))
+		r.Describe("%d 户须重新签署或答应出资", len(stayOut))
 	}
 	news := "装电梯的表决仍然有效，请看看您家的签字"
 	if state.IsSuspended() {

@@ -13,7 +13,7 @@ import (
 func (s *State) Note() string {
 	switch {
 	case s.Rival != nil:
-		return "本单元的“" + s.Rival.As.Title + "”已经生效，本方案不能同时生效，其签署和认缴失效，已收款项应当退还。" +
+		return "本单元的“" + s.Rival.As.Title + "”已经生效，本方案不能同时生效，其签署和答应的出资失效，已收款项应当退还。" +
 			"不再采用的，请撤回本方案；要改用本方案的，请先撤回已生效的方案，再请各户重新签署。"
 	case s.IsSuspended():
 		return SuspendedText + "其间不催缴、不收签字；已到的款项照常登记，退款照常办理。"
@@ -23,7 +23,7 @@ func (s *State) Note() string {
 	case !slices.ContainsFunc(s.Homes, func(h HomeState) bool { return h.HasLapsed() }):
 		return ""
 	case s.End().IsByVote():
-		return "各户的签署和认缴已随表决失效。重新发起表决后须重新签署，未退的款项届时继续计入。"
+		return "各户的签署和答应的出资已随表决失效。重新发起表决后须重新签署，未退的款项届时继续计入。"
 	}
 	return s.listHomes((*HomeState).HasLapsed) + " 先前的签署已失效，须重新签署；未退的款项在重新签署后继续计入。"
 }

@@ -189,7 +189,7 @@ func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	case record.IsPassed:
 		r.Describe("作为电梯方案“%s”第 %d 版的表决。各户的签字可以按真实日期登记；没有签字的户不欠款", p.As.Title, p.As.Version)
 	default:
-		r.Describe("电梯方案“%s”不能再签署，已有的签署和认缴失效", p.As.Title)
+		r.Describe("电梯方案“%s”不能再签署，已有的签署和答应的出资失效", p.As.Title)
 	}
 	return nil
 }

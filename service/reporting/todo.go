@@ -173,8 +173,9 @@ WHERE l.unit_id = x.unit_id AND l.stage = 'open')` + byStairwell
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
 WHERE x.area_code BETWEEN @area AND l.stage = 'open' AND x.proposed_by <> @staff` + byStairwell
-	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate, 1 AS count
-FROM lift_plans l JOIN estates e ON e.id = l.estate_id WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
+	liftAccounts = `SELECT l.id AS lift_plan_id, l.unit_id, l.unit_label AS title, e.id AS estate_id, e.name AS estate,
+1 AS count FROM lift_plans l JOIN estates e ON e.id = l.estate_id
+WHERE l.area_code BETWEEN @area AND (%s) ORDER BY e.name, l.id`
 	withdrawalWaits = `l.stage = 'open'
 AND EXISTS (SELECT 1 FROM lift_withdrawals w WHERE w.plan_id = l.id AND w.version = l.version
 AND w.requested_by <> @staff)`

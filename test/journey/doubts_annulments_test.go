@@ -107,7 +107,7 @@ func TestDecisionAnnulledOpensNoFund(t *testing.T) {
 			m.Put(m.clerk, lifts+"/"+m.plan+"/motion", fields{"motion_id": lift}).Want(204)
 		})
 		ending := m.annulDecision(lift)
-		ending.Has("协议和认缴随表决失效")
+		ending.Has("协议和答应的出资随表决失效")
 		m.readLiftPart(m.plan, "agreement").Has(`"verdict":"annulled"`)
 		m.pledge(4, nil).Code(409, "motion_not_passed")
 		m.Post(m.clerk, decisionPath+lift+"/ask-again", nil).Code(409, "ask_on_plan")

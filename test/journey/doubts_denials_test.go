@@ -148,7 +148,7 @@ func TestADenialOfALiftSignatureEndsWhatTheHomeOwes(t *testing.T) {
 		w.page(0).Has(`"status":"withdrawn"`)
 		w.Get(owner, "/api/v1/lift-plans/"+plan+"/my-share").Has(`"denied":[{"id":"`+id, `"status":"struck"`)
 		w.Get(owner, "/api/v1/inbox").Has("doubt_decided")
-		w.actTogether(struck.Text("ending", "id"), "revert").Has("认缴随之恢复")
+		w.actTogether(struck.Text("ending", "id"), "revert").Has("元随之恢复")
 		w.wantDoubts("signature denied")
 	})
 }

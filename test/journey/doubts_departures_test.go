@@ -88,7 +88,7 @@ func TestDepartureOfAStrangerWithTheOwnersOldPhone(t *testing.T) {
 		w.cast(owner, motion, 0, "oppose").Want(200)
 
 		w.act(w.clerk, ending, "revert").Code(409, "ending_built_on")
-		w.actTogether(strike, "revert").Has("认缴随之恢复")
+		w.actTogether(strike, "revert").Has("元随之恢复")
 		w.actTogether(ending, "revert")
 		w.cast(stranger, motion, 0, "agree").Want(200)
 		w.Get(agent, "/api/v1/me/grants").Has(`"status":"active"`)

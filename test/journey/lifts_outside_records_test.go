@@ -65,7 +65,7 @@ func TestALiftSignedLastYearKeepsItsTrueDates(t *testing.T) {
 			finish(step.Code).Want(200)
 		}
 
-		recorder{l.street, l.colleague}.takeBack(id).Has("协议和认缴随表决失效")
+		recorder{l.street, l.colleague}.takeBack(id).Has("协议和答应的出资随表决失效")
 		l.wantStanding("annulled", false)
 		l.wantTold(0, "都不算了")
 		l.recordOutside("lift")

@@ -40,6 +40,8 @@ type liftPageBody struct {
 
 	Way liftWayBody `json:"way"`
 
+	Agreed *liftAgreedBody `json:"vote_result,omitempty" doc:"the sealed result of the vote on this plan; left out if that vote chose among options"`
+
 	Homes []liftHomeBody `json:"homes" doc:"the stairwell's homes in today's registry, with their answers and payments"`
 	Money liftMoneyBody  `json:"money" doc:"the totals of this plan's account"`
 
@@ -51,6 +53,20 @@ type liftPageBody struct {
 	Concerns []concernBody `json:"concerns" doc:"the owners' concerns (有意见) that await their first answer, earliest deadline first; the stairwell's leading plan lists those on all its plans"`
 
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
+}
+
+type liftAgreedBody struct {
+	Agree int64 `json:"agree_heads" doc:"the number of owners who agreed" example:"11"`
+	Roll  int64 `json:"roll_heads" doc:"the number of owners on the roll" example:"12"`
+}
+
+// newLiftAgreedBody returns nil unless a sealed yes-or-no vote decides on the plan.
+func newLiftAgreedBody(state lifts.VotedState) *liftAgreedBody {
+	v := state.Vote
+	if state.Record != nil || v.SealedAt.IsZero() || len(v.Options) > 0 {
+		return nil
+	}
+	return &liftAgreedBody{Agree: v.Totals.Agree.Heads, Roll: v.Totals.Roll.Heads}
 }
 
 type liftMoneyBody struct {
@@ -112,6 +128,7 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPat
 	m := &w.Facts.Money
 	body.Money = liftMoneyBody{Dues: m.Dues, IsBooked: m.IsBooked, Spent: m.Spent, Held: m.Held, DueOn: m.DueOn}
 	body.NoticeID = cmp.Or(w.Facts.Publicity.ObjectedNoticeID, w.Facts.Publicity.NoticeID)
+	body.Agreed = newLiftAgreedBody(w.State)
 	body.EndsOn = w.Facts.Publicity.EndsOn
 	if body.Homes, err = h.listHomesOfPlan(ctx, w); err != nil {
 		return nil, err

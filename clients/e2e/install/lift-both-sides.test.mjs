@@ -83,8 +83,6 @@ async function sitDown(role, roleName) {
   }
 }
 
-const returnToLift = ({ page }) => page.goBack()
-
 async function drawSite() {
   const page = await (await launched).newPage({ viewport: { width: 600, height: 360 } })
   await page.setContent(`<body style="font-size: 40px; line-height: 140px; text-align: center">
@@ -122,25 +120,18 @@ async function draftPlan(clerk, token, { name, homes }) {
 }
 
 /** Drafts the vote twice, because a deleted draft must leave the step open, and leaves it for later. */
-async function draftVote({ page, next, send }, token) {
+async function draftVote({ page, next }, token) {
   await next('请本单元业主表决')
-  await send('新建表决')
   await page.getByText('已保存').waitFor()
   const draft = `${BASE}/api/v1/staff/motions/${page.url().match(/motions\/(.+)\/draft/)[1]}`
   assert.ok((await fetch(draft, { method: 'DELETE', headers: { Authorization: 'Bearer ' + token } })).ok)
   await page.goBack()
   await next('请本单元业主表决')
-  await send('新建表决')
   await page.getByText('总价300,000.00元').waitFor()
   await inspect(page, 'way-vote')
   await page.goBack()
   await next('发布表决')
   await page.getByText('已保存').waitFor()
-}
-
-async function publishNotice({ click, send }) {
-  await click('发布公示')
-  await send('确认发布')
 }
 
 async function enterSheet({ page, next, click, dialog, send }) {
@@ -153,12 +144,11 @@ async function enterSheet({ page, next, click, dialog, send }) {
   assert.equal(await page.getByRole('link', { name: '去复核' }).count(), 0, 'nobody checks their own entry')
 }
 
-/** The colleague books the vouchers that the clerk has just entered, and the clerk returns to the lift. */
+/** The colleague books the vouchers that the clerk has just entered. */
 async function book(clerk, colleague, count = 1) {
   const step = `复核 ${count} 张凭证`
-  if (clerk.page.url().includes('/funds/')) await clerk.goOn(step)
+  await clerk.page.getByText('下一步：' + step).waitFor()
   await colleague.page.reload()
-  await colleague.next(step)
   await colleague.page.getByText(`已选 ${count} 笔`).waitFor()
   await colleague.click(BOOK)
   await colleague.page.getByText('下一步：' + step).waitFor({ state: 'detached' })
@@ -167,7 +157,6 @@ async function book(clerk, colleague, count = 1) {
 
 /** The owners of 202 and 302 have just paid the same sum for another home, so the clerk is asked about theirs. */
 async function collectShares(clerk, colleague) {
-  await clerk.next('收取各户出资')
   await findEntry(clerk.page).getByLabel('门牌').and(clerk.page.locator(':focus')).waitFor()
   for (const room of ['201', '202', '301', '302']) {
     await takeCash(clerk.page, room)
@@ -178,9 +167,7 @@ async function collectShares(clerk, colleague) {
   await book(clerk, colleague, 4)
 }
 
-async function typeExpense({ page, dialog, click }, yuan, purpose) {
-  await press(page.locator('main').getByRole('button', { name: '更多' }))
-  await press(page.getByRole('link', { name: '收支台账' }))
+async function typeExpense({ dialog, click }, yuan, purpose) {
   await click('登记支出')
   await fill(dialog, { 金额: yuan, 收款方: '测试公司', 发票: purpose + '发票', 支出用途: purpose })
 }
@@ -192,12 +179,9 @@ async function payAdvance(clerk, colleague, owner) {
   await press(dialog.getByRole('button', { name: '登记', exact: true }))
   await dialog.getByText('尚未登记开工').waitFor()
   await clerk.send('登记', { 已核实: true })
-  await returnToLift(clerk)
   await colleague.page.reload()
-  await colleague.next('复核 1 张凭证')
   await colleague.page.getByRole('row', { name: '尚未登记开工' }).waitFor()
   await bookOnly(colleague.page, '预付款发票')
-  await returnToLift(colleague)
   await page.reload()
   await page.getByText(/付给测试公司\s*150,000 元/).waitFor()
   await inspect(page, 'way-advance')
@@ -207,9 +191,11 @@ async function payAdvance(clerk, colleague, owner) {
 
 async function refundEachHome(clerk, colleague) {
   for (const room of [201, 202, 301, 302]) {
-    await clerk.next('退还余款')
-    await fill(clerk.dialog, { 出资人: '1单元' + room })
-    await clerk.click('下一步')
+    if (room === 201) {
+      await clerk.next('退还余款')
+      await fill(clerk.dialog, { 出资人: '1单元' + room })
+      await clerk.click('下一步')
+    } else await clerk.click('退还：1栋1单元' + room)
     await clerk.send('登记')
     await book(clerk, colleague)
   }
@@ -400,8 +386,10 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await colleague.click('核对无误')
   await colleague.next('公示方案')
   assert.ok((await call(token, 'GET', `/lift-plans/${plan.id}/page`)).agreement.in_force)
-  await publishNotice(colleague)
-  await colleague.goOn('等待公示结束')
+  await colleague.dialog.getByText(SITE.电梯位置).waitFor()
+  await inspect(colleague.page, 'way-publicity')
+  await colleague.send('确认发布')
+  await colleague.page.getByText('下一步：等待公示结束').waitFor()
   await agreeOnStage('公示', colleague, ground)
   for (const owner of [ground, upstairs]) await readPublicity(owner, SITE.电梯位置)
 
@@ -409,13 +397,13 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   const tasks = (await call(token, 'GET', '/todo')).items.find(({ code }) => code === 'lift_steps').places
   assert.equal(tasks.find((place) => place.lift_plan_id === plan.id).step.code, 'name_account')
   await clerk.next('登记收款账户')
-  const account = { 户名: '1栋1单元共管户', 开户行: '测试银行', 账号: '6200000000000001', 交款期限: clock.day(20) }
+  const account = { 户名: '1栋1单元共管户', 开户行: '测试银行', 账号: '6200000000000001' }
   await clerk.send('提交复核', account)
   await clerk.page.getByText('下一步：复核收款账户').waitFor()
   await colleague.page.reload()
   await colleague.click(/^账户无误/)
   await inspect(colleague.page, 'way-account')
-  await colleague.page.getByText('下一步：收取各户出资').waitFor()
+  await colleague.page.getByText('下一步：收齐各户的钱').waitFor()
   await clerk.page.reload()
   await agreeOnStage('交款', clerk, upstairs)
   await ground.hasNothingToDo()
@@ -429,11 +417,8 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   assert.equal(await clerk.page.getByText(ADVANCE).count(), 0)
   await typeExpense(clerk, '120000', '尾款')
   await clerk.send('登记')
-  await returnToLift(clerk)
   await colleague.page.reload()
-  await colleague.next('复核 1 张凭证')
   await bookOnly(colleague.page, '尾款发票')
-  await returnToLift(colleague)
   await clerk.page.reload()
   await clerk.next('办理结算')
   await fill(clerk.page.locator('#settlement'), { 账单都已付清: true })
@@ -453,7 +438,7 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await clerk.page.getByRole('heading', { name: '已完成', exact: true }).waitFor()
   await clerk.page
     .getByRole('region', { name: '资金' })
-    .getByText(/账上结余\s*0 元/)
+    .getByText(/^\s*结余\s*0\s*$/)
     .waitFor()
   await inspect(clerk.page, 'way-done')
   const { stage, next, lacking } = await call(token, 'GET', `/lift-plans/${plan.id}/way`)

@@ -1,9 +1,16 @@
 // Cash by door and Enter, and the colleague's check.
+import { choose } from './menus.mjs'
 
 export const BOOK = '复核无误，入账'
 
 /** Returns the form 登记交款 of a collection or a lift. */
 export const findEntry = (page) => page.getByRole('form', { name: '登记交款' })
+
+/** Opens that form on a lift's page, where it is not the next step. */
+export async function openTill(page) {
+  await choose(page, '更多', '登记交款')
+  await findEntry(page).getByLabel('门牌').and(page.locator(':focus')).waitFor()
+}
 
 /** Types a door and Enter, and waits until its sum is filled in and has the focus. */
 export async function typeDoor(page, door) {

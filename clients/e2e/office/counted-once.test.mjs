@@ -5,7 +5,7 @@ import { openOwner } from '../install/owner.mjs'
 import { asClerk, receive, residentOf } from '../phone/renewal-world.mjs'
 import { ask, makePerson, office } from '../phone/world.mjs'
 import { printedCode } from '../weapp/phone.mjs'
-import { bookOnly, takeCash } from './cash.mjs'
+import { bookOnly, openTill, takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inDays, inspect, makeEstate, today } from './tasks.mjs'
@@ -74,6 +74,7 @@ test('a payment by hand and from the bank counts once, and a second instalment c
   await owner.sees('还差25,000元')
 
   await at('street', ledger)
+  await openTill(page)
   const question = page.getByRole('group', { name: '可能重复' })
   await takeCash(page, '302', { reference: '收据18' })
   await question.waitFor()

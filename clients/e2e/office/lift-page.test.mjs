@@ -22,13 +22,13 @@ function measure() {
 }
 
 /** Opens the page, which must fit the screen, and returns the desk. */
-async function look(unitId, name, { ladders = 1, mark = '' } = {}) {
+async function look(unitId, name, { ladders = 1, mark = '', hasFloors = true } = {}) {
   const desk = await at('street', '/lifts/' + unitId)
   await desk.page.setViewportSize(SCREEN)
   await desk.page.getByRole('region', { name: '各户', exact: true }).waitFor()
   await desk.seen.settled()
   await inspect(desk.page, 'lift-page-' + name)
-  const floors = [6, 5, 4, 3, 2, 1].map((floor) => `${floor} 层${mark}`)
+  const floors = hasFloors ? [6, 5, 4, 3, 2, 1].map((floor) => `${floor} 层${mark}`) : []
   assert.deepEqual(await desk.page.evaluate(measure), { excess: 0, ladders, green: 1, empty: 0, floors }, name)
   return desk
 }
@@ -60,7 +60,8 @@ test('the page fits the screen in every stage, and no home stands on floor 0', a
   await ask('PUT', pledgeAt(10), { ...pledge, only_if: { min_homes: 10 } }, owners[10].token)
   await look(unit, 'plan', { mark: '？' })
   assert.match(await readRow(page, /601/), /38,000\.01.*有条件.*至少 10 户/s)
-  assert.match(await readRow(page, /合计/), /愿意 1 · 有条件 1 · 不愿意 1 · 没回答 8/)
+  assert.match(await readRow(page, /合计/), /愿意 1 · 有条件 1 · 不愿意 0 · 没回答 8/)
+  assert.match(await readRow(page, /101/), /不出资.*不用回答.*曾说.*担心采光/s)
   assert.match(await readRow(page, /102/), /不出资.*不用回答/s)
   assert.equal((await asClerk('GET', '/properties/' + homes[11].id)).floor, null)
   await click('按房号补全楼层')
@@ -95,25 +96,33 @@ test('the page fits the screen in every stage, and no home stands on floor 0', a
   const text = '电梯井正对我家卧室的窗户，担心白天挡光，夜里有噪声。请往东挪一米。'
   await ask('POST', '/complaints', { text, lift_plan_id: plan.id, property_id: homes[1].id }, owners[1].token)
   await spend({ type: 'lift', id: plan.id }, '预付款', 26_000_000)
-  await look(unit, 'payment')
+  await look(unit, 'payment', { hasFloors: false })
   assert.match(await readRow(page, /201/), /38,000\.01.*已签.*—.*38,000\.01/s)
   assert.match(
     await page.getByRole('region', { name: '资金' }).innerText(),
-    /8\/10 户交齐.*304,000\.08.*已付款，未登记开工.*260,000 元/s,
+    /还差 76,000\.02.*8\/10 户交齐.*304,000\.08.*已付款，未登记开工.*260,000 元/s,
   )
   await page.getByRole('region', { name: '异议和意见' }).getByText('1 件未处理').waitFor()
-  await click('全部 15 步手续')
+  let steps = 0
+  for (const stage of await page.getByRole('list', { name: '阶段' }).getByRole('button').all()) {
+    await stage.click()
+    steps += await page.getByRole('button', { name: /^登记：/ }).count()
+  }
+  assert.equal(steps, 15)
+  await page.getByRole('button', { name: /^报批/ }).click()
   await inspect(page, 'lift-page-steps')
-  assert.equal(await page.getByRole('button', { name: /^登记：/ }).count(), 15)
-  await click('回到各户')
   await click('方案详情')
   await inspect(page, 'lift-page-terms')
 
   const path = `/lift-plans/${plan.id}/settlements`
   const settlement = await asClerk('POST', path, { reason: '竣工结算', unpaid_fen: 0 })
   await ask('POST', `/staff${path}/${settlement.id}/confirm`, {}, await office('community'))
-  await look(unit, 'settlement')
-  assert.match(await readRow(page, /602/), /26,000\.00.*38,000\.01.*12,000\.01/s)
+  await look(unit, 'settlement', { hasFloors: false })
+  assert.match(await readRow(page, /602/), /26,000\.00.*38,000\.01.*应退 12,000\.01/s)
+  // More has come than the parts add up to, but two homes have paid nothing.
+  assert.match(await page.getByRole('region', { name: '资金' }).innerText(), /还差 52,000.*8\/10 户交齐/s)
+  await at('street', '/lifts')
+  assert.match(await readRow(page, estate.name), /已收 304,000\.08 元.*还差 52,000/s)
 })
 
 test('the draft proposes floors, and computes no share from them', async () => {

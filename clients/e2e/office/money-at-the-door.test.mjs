@@ -6,7 +6,7 @@ import { openOwner } from '../install/owner.mjs'
 import { asClerk, dayAhead, residentOf, sign } from '../phone/renewal-world.mjs'
 import { ask, office } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
-import { bookOnly, findEntry, takeCash, typeDoor } from './cash.mjs'
+import { bookOnly, findEntry, openTill, takeCash, typeDoor } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { openMenu } from './menus.mjs'
 import { download, fill, inspect, makeEstate } from './tasks.mjs'
@@ -135,6 +135,7 @@ test('a lift’s row takes a yes and a no and shows 我交了, and a rounded sha
   const ledger = '/funds/lift/' + plan.id
   await at('street', ledger)
   await page.getByRole('row', { name: '1栋1单元101' }).getByText('说已交').waitFor()
+  await openTill(page)
   await typeDoor(page, '101')
   await page.keyboard.type('37400')
   await findEntry(page).getByLabel('确实收了 37,400 元').waitFor()

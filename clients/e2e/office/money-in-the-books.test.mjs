@@ -70,7 +70,7 @@ test('too much and a second payment are booked, and their refunds are offered on
 
   await at('street', pageOf(plan))
   await page.getByText('下一步：退还多交的钱').waitFor()
-  assert.match(await page.getByRole('region', { name: '资金' }).innerText(), /240,149.18[^]*多交 90,149.18 元/)
+  assert.match(await page.getByRole('region', { name: '资金' }).innerText(), /240,149.18[^]*多交\s+90,149.18/)
   await inspect(page, 'lift-overpaid')
   const owner = await openOwner(t, payers[1].openid, 'overpaid')
   await owner.sees('电梯的钱交多了，该退给您家90,000元')
@@ -78,7 +78,7 @@ test('too much and a second payment are booked, and their refunds are offered on
   await owner.reads('您家多交了，应退90,000元', 'claim')
 
   await at('street', '/funds/lift/' + plan.id)
-  await click('退还 90,000.00 元')
+  await click('退还：1栋1单元102')
   await send('登记')
   await page.getByText('退还 90,000.00 元待复核').waitFor()
   assert.equal(await page.getByRole('button', { name: '退还 90,000.00 元', exact: true }).count(), 0)
@@ -95,7 +95,7 @@ test('too much and a second payment are booked, and their refunds are offered on
   await inspect(page, 'refund-twice')
   await click('返回')
   await page.getByRole('button', { name: '退还 149.18 元' }).waitFor({ state: 'detached' })
-  await page.getByText('，退还 90,149.18 元').scrollIntoViewIfNeeded()
+  await page.getByRole('region', { name: '资金' }).getByText('已退 90,149.18').first().scrollIntoViewIfNeeded()
   await inspect(page, 'refunded')
 })
 
@@ -127,7 +127,7 @@ test('a settled lift without steps says in one statement what it lacks', async (
   assert.doesNotMatch(await page.locator('main').innerText(), /没有待办的步骤/)
   await inspect(page, 'lift-done-lacking')
   await page.getByRole('link', { name: '补登手续' }).click()
-  await page.getByRole('button', { name: '回到各户' }).waitFor()
+  await page.getByRole('region', { name: '报批的手续' }).getByLabel('安装告知的办结日期').waitFor()
 })
 
 test('labour is in no balance, and after the works the rest is to be accounted for', async (t) => {

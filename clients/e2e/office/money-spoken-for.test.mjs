@@ -68,6 +68,7 @@ test('a waiting expense lowers the refunds, and holds up a settlement of no open
   await asColleague('POST', ...withdrawal)
   const { page, click } = await at('street', ledger)
   await page.getByRole('button', { name: '退还 48,000.00 元' }).waitFor()
+  await page.getByRole('region', { name: '资金' }).getByRole('button', { name: '结算' }).click()
   await click('办理结算')
   await fill(page, { 结算事由: '方案撤回' })
   assert.equal(await page.getByLabel('待付金额').inputValue(), '0')
@@ -75,7 +76,7 @@ test('a waiting expense lowers the refunds, and holds up a settlement of no open
   await click('提交复核')
   await page.getByText('另一位同事复核后生效').waitFor()
 
-  const colleague = await at('community', ledger)
+  const colleague = await at('community', ledger + '?do=settlement')
   await colleague.page.getByText('可用 240,000.00 元').scrollIntoViewIfNeeded()
   assert.equal(await colleague.page.getByRole('button', { name: '确认结算' }).count(), 0)
   await inspect(colleague.page, 'settlement-waits')

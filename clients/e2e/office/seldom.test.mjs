@@ -33,7 +33,7 @@ test('a pledge is taken back, and its money goes back', async () => {
   await call(second, 'POST', `/receipts/${receipt.id}/check`)
 
   const street = await at('street', '/funds/lift/' + plan.id)
-  await street.click('撤回认缴：' + home.label)
+  await street.click('撤回出资：' + home.label)
   await street.dialog.getByText('还有 500.00 元要退还').waitFor()
   await street.send('撤回')
   await street.click('退还 500.00 元')
@@ -41,7 +41,7 @@ test('a pledge is taken back, and its money goes back', async () => {
   await street.send('登记')
   const community = await at('community', '/funds')
   await bookOnly(community.page, '测试-退还')
-  await street.page.reload()
+  await at('street', '/funds/lift/' + plan.id)
   await street.page.getByRole('row', { name: new RegExp(home.label) }).getByText('已退还').waitFor()
 })
 

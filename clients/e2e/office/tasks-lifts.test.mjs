@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { ask, bind, makePerson } from '../phone/world.mjs'
-import { bookOnly, takeCash } from './cash.mjs'
+import { bookOnly, openTill, takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
@@ -112,11 +112,8 @@ test('the papers are printed, the drawings opened, and a later joining is comput
   assert.match(await print('打印签字表'), /签字表.*1栋1单元302.*155,000\.25/s)
   assert.match(await print('下载分摊表'), /155000\.25/)
 
-  await click('全部 15 步手续')
-  await page
-    .getByRole('button', { name: /^登记：/ })
-    .first()
-    .click()
+  await click('方案')
+  await click('登记：方案与概算')
   await fill(dialog, { 图纸: PICTURE })
   await send('保存')
   await openPicture(page, page.getByRole('button', { name: '查看材料' }))
@@ -142,7 +139,7 @@ test('the publicity is drafted for this version and this stairwell', async () =>
 
 test('a pledge names a home of this stairwell, and its waiting slip shows on the lift’s page', async () => {
   const street = await at('street', '/funds/lift/' + plan.id)
-  await street.click('登记认缴')
+  await choose(street.page, '更多', '登记出资')
   await fill(street.dialog, { 房屋: door(301), 金额: '93000.15' })
   const offered = await street.dialog
     .getByLabel('房屋')
@@ -153,11 +150,12 @@ test('a pledge names a home of this stairwell, and its waiting slip shows on the
     [0, 1, 2, 4, 5].map((i) => estate.homes[i].id),
   )
   await street.send('登记')
+  await openTill(street.page)
   await takeCash(street.page, '301', { reference: '电梯-1' })
 
   const { page } = await at('community', `/lifts/${unit.id}?plan=${plan.id}`)
   const slip = page.getByRole('row', { name: /电梯-1/ })
-  assert.match(await slip.innerText(), /1栋1单元301.*加装电梯.*93,000\.15/s)
+  assert.match(await slip.innerText(), /1栋1单元301.*93,000\.15/s)
   await bookOnly(page, '电梯-1')
   const { overview } = await call(token, 'GET', '/ledger?purpose_type=lift&purpose_id=' + plan.id)
   assert.equal(overview.in_fen, 9_300_015)

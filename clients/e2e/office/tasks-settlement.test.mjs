@@ -12,10 +12,12 @@ import { download, fill, inspect, PICTURE } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 const rowOf = (page, room) => page.locator('#settlement').getByRole('row', { name: '1单元' + room })
+const openSettlement = (page) =>
+  page.getByRole('region', { name: '资金' }).getByRole('button', { name: '结算' }).click()
 
 async function settle(address, button, values, expected) {
   const { page, click } = await at('street', address)
-  if (address.startsWith('/lifts')) await click('结算')
+  if (address.startsWith('/lifts')) await openSettlement(page)
   await click(button)
   await fill(page.locator('#settlement'), values)
   await rowOf(page, 101).getByText(expected, { exact: true }).waitFor()
@@ -37,7 +39,7 @@ async function book(address, ...references) {
 
 test('a paid lift goes through a late subsidy to an account of zero', async (t) => {
   const { plan, purpose, payers } = await paidLift()
-  const [lift, ledger] = ['/lifts/' + plan.unit_id, '/funds/lift/' + plan.id]
+  const [lift, ledger] = ['/lifts/' + plan.unit_id, `/funds/lift/${plan.id}?do=settlement`]
   await settle(lift, '办理结算', { 结算事由: '补贴未到，先垫付' }, '20,000.00')
 
   const p = await phone(t, payers[0].openid)
@@ -64,10 +66,10 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await book(ledger, '补缴')
   await spend(purpose, '工程尾款', 10_000_000)
 
-  await click('登记认缴')
-  await fill(dialog, { 出资人: '财政', 金额: '80000', 依据: '公共基础设施' })
-  await send('登记')
-  await page.getByRole('row', { name: '财政' }).getByRole('button', { name: '登记到账' }).click()
+  await at('street', lift)
+  await click('登记补贴到账')
+  await fill(dialog, { 金额: '80000', 依据: '公共基础设施' })
+  await click('下一步')
   await fill(dialog, { 银行流水号: '补贴' })
   await send('登记')
   await (await book(ledger, '补贴')).getByText('请重新结算').waitFor()
@@ -78,7 +80,7 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   await p.sees('320,000.00元')
 
   await at('street', lift)
-  await click('结算')
+  await openSettlement(page)
   assert.match(await download(page, '打印第 2 次结算表'), /201\s+150,000.00\s+160,000.00\s+200,000.00\s+40,000.00/)
   for (const room of [101, 102, 201]) {
     await rowOf(page, room).getByRole('button', { name: '登记退还' }).click()
@@ -104,14 +106,14 @@ test('a paid lift is withdrawn by two people', async () => {
   await click('确认撤回')
   await send('确认撤回')
   await page.getByText('下一步：结算已终止的方案').waitFor()
-  await click('结算')
+  await openSettlement(page)
   await page.getByText('请先结算，再退款').waitFor()
   await inspect(page, 'settlement-withdrawn')
 })
 
 test('a top-up is declined and accepted, and nobody is asked once the lift has ended', async (t) => {
   const { plan, payers } = await paidLift()
-  const ledger = '/funds/lift/' + plan.id
+  const ledger = `/funds/lift/${plan.id}?do=settlement`
   await settle(ledger, '办理结算', { 结算事由: '补贴未到，先垫付' }, '20,000.00')
   const p = await phone(t, payers[0].openid)
   await p.go('home/index')
@@ -144,7 +146,7 @@ test('a top-up is declined and accepted, and nobody is asked once the lift has e
   await p.sees('现在不用交钱')
   await savePicture(p.page, 'settlement-outdated')
 
-  await at('street', ledger)
+  await at('street', '/lifts/' + plan.unit_id)
   await click('登记支出')
   await fill(dialog, { 金额: '6000', 收款方: '某设计院', 发票或者流水号: '设计费', 支出用途: '设计费' })
   await dialog.getByRole('button', { name: '登记', exact: true }).click()

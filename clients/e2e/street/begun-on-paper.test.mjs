@@ -97,7 +97,6 @@ test('a lift that was signed last year reaches its settlement without a false da
   await record(clerk, lift, { 开始日期: lastYear('04-01'), 结束日期: lastYear('04-12') }, 'lift-publicity')
 
   await at('community', lift)
-  await goOn(clerk, '登记交款')
   await click('改日期')
   for (const [i, room] of ['101', '102', '201', '202', '301', '302'].entries()) {
     await fill(findEntry(page), { 收款日期: lastYear(`0${4 + i}-26`) })

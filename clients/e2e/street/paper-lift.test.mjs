@@ -85,7 +85,7 @@ test('two people book the first payment with few clicks', async (t) => {
   await confirmRecord(colleague, estate, '都标明')
 
   await page.reload()
-  await nextOf(clerk, '收取各户出资').getByRole('link', { name: '登记交款' }).click()
+  await nextOf(clerk, '收齐各户的钱').waitFor()
   await findEntry(page).getByLabel('门牌').and(page.locator(':focus')).waitFor()
   await page.keyboard.type('301\n')
   await findEntry(page).getByText('应出 75,000 元').waitFor()
@@ -105,8 +105,7 @@ test('two people book the first payment with few clicks', async (t) => {
   t.diagnostic(`${clicks} clicks`)
   assert.ok(clicks > 20 && clicks <= MOST_CLICKS, `${clicks} clicks`)
 
-  await choose(colleague.page, '更多', '收支台账')
-  await colleague.click('登记认缴')
+  await choose(colleague.page, '更多', '登记出资')
   await fill(colleague.dialog, { 房屋: '101', 出资方式: '捐', 金额: '3062500' })
   await colleague.dialog.getByRole('button', { name: '登记', exact: true }).click()
   await colleague.dialog.getByText('不能超过整部电梯的总价，最多 450,000.00 元').waitFor()

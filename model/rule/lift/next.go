@@ -54,11 +54,6 @@ func (f *Facts) at(link, code, title, detail, button string) *way.Step {
 	return step
 }
 
-// inLedger returns a next step for staff (下一步) that links to the page of the lift's money ledger.
-func (f *Facts) inLedger(code, title, detail, button string) *way.Step {
-	return f.at("/funds/lift/"+f.PlanID+"?do="+code, code, title, detail, button)
-}
-
 func (f *Facts) offerRecord(kind way.RecordKind, step *way.Step) *way.Step {
 	return f.Records.Offer(step, kind, f.pageLink(way.CheckRecord))
 }
@@ -208,7 +203,7 @@ func (f *Facts) nextOfPublicity() *way.Step {
 		return f.at("/notices/"+p.DraftID+"/draft", "post_publicity", "公示方案", "公示已起草，居民还看不到。", "打开公示草稿")
 	}
 	return f.offerRecord(way.PublicityRecord,
-		f.at("/notices/new?lift="+f.PlanID, "post_publicity", "公示方案", "现行版本尚未公示。", "起草方案公示"))
+		f.onPage("post_publicity", "公示方案", "现行版本尚未公示。", "发布方案公示"))
 }
 
 // nextOfPayment returns a lift's next step (下一步) for collecting the money that the homes have agreed to pay. It returns
@@ -222,7 +217,7 @@ func (f *Facts) nextOfPayment() *way.Step {
 	if !m.HasAccount && m.Paid == 0 && !f.IsVoteOutside { // homes that agreed on paper may know where to pay
 		return f.onPage("name_account", "登记收款账户", "复核以后，各户在手机上看到交到哪里、何时交。", "登记收款账户")
 	}
-	step := f.onPage("collect_payments", "收取各户出资",
+	step := f.onPage("collect_payments", "收齐各户的钱",
 		fmt.Sprintf("%s；还有 %d 户共 %s 元未交。", m.Dues.DescribeReceived(), m.OwingHomes, m.Owed), "登记交款")
 	step.DueOn = m.DueOn
 	step.Waiting = m.DueOn >= f.Today
@@ -278,7 +273,7 @@ func (f *Facts) settle() *way.Step {
 	case m.SettledOn != "" || !m.IsBooked && f.doneOn("registration") != "":
 		return nil
 	case m.Spent == 0:
-		return f.inLedger("record_expenses", "登记工程支出", "支出入账以后才能结算。", "登记支出")
+		return f.onPage("record_expenses", "登记工程支出", "支出入账以后才能结算。", "登记支出")
 	}
 	detail := "按实际造价多退少补，不必修改方案。"
 	if f.doneOn("registration") == "" {
@@ -310,7 +305,7 @@ func (f *Facts) payRefunds() *way.Step {
 	if f.Money.HasOverpayment {
 		title = "退还多交的钱"
 	}
-	return f.inLedger("pay_refunds", title, fmt.Sprintf("现在可退 %s 元，原路退回。", f.Money.Refundable), "登记退还")
+	return f.onPage("pay_refunds", title, fmt.Sprintf("现在可退 %s 元，原路退回。", f.Money.Refundable), "登记退还")
 }
 
 func (f *Facts) collectBalances() *way.Step {
@@ -328,5 +323,5 @@ func (f *Facts) payBills() *way.Step {
 	if f.Money.UnpaidBills == 0 {
 		return nil
 	}
-	return f.inLedger("record_expenses", "付清账单", fmt.Sprintf("按结算还有 %s 元待付。", f.Money.UnpaidBills), "登记支出")
+	return f.onPage("record_expenses", "付清账单", fmt.Sprintf("按结算还有 %s 元待付。", f.Money.UnpaidBills), "登记支出")
 }

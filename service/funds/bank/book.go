@@ -143,7 +143,7 @@ func resolveParts(parts []Part, pledges map[string]*model.Pledge) (found []*mode
 		isSame := func(other Part) bool { return other.PledgeID == part.PledgeID && other.Source == part.Source }
 		switch {
 		case pledges[part.PledgeID] == nil:
-			return nil, fault.InvalidField(part.Field+".pledge_id", "没有找到这笔认缴")
+			return nil, fault.InvalidField(part.Field+".pledge_id", "没有找到这笔出资")
 		case slices.ContainsFunc(parts[:i], isSame):
 			return nil, fault.InvalidField(part.Field+".pledge_id", "同一户只能列一次")
 		}

@@ -29,6 +29,8 @@ const dueWords = computed((): string =>
 )
 
 const money = computed(() => (isLift.value ? props.row.lift_money : props.row.money))
+/** Some homes have paid more than is asked of them, so a fraction would hide that others owe. */
+const looksComplete = computed(() => !!money.value?.open_fen && money.value.received_fen >= money.value.asked_fen)
 
 const isRatedBySurvey = computed((): boolean => {
   const { satisfaction, survey } = props.row
@@ -131,9 +133,9 @@ const stageAge = computed((): string => {
     </td>
     <td class="paid" :class="{ nothing: !money }">
       <template v-if="money">
-        <FigureLink :to="`/funds/${isLift ? 'lift' : 'estate'}/${owner.id}`" right="funds.read">
+        <FigureLink :to="isLift ? owner.home : '/funds/estate/' + owner.id" right="funds.read">
           <small>已收</small> <b>{{ shortYuan(money.received_fen) }}</b>
-          <small>{{ ` / ${shortYuan(money.asked_fen)} 元` }}</small>
+          <small>{{ looksComplete ? ' 元' : ` / ${shortYuan(money.asked_fen)} 元` }}</small>
         </FigureLink>
         <small v-if="money.open_fen" :class="row.overdue_collection_ids ? 'overdue' : 'owed'">
           还差 {{ shortYuan(money.open_fen) }}

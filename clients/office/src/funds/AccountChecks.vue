@@ -40,6 +40,6 @@ const confirm = useAction(async (id: string) => {
       </tbody>
     </table>
     <ActionNote :refused="confirm.refused.value" :done="confirm.done.value">收款账户已复核。</ActionNote>
-    <SplitTable v-if="confirm.done.value" :rows="{ 已认缴未交齐: told }" />
+    <SplitTable v-if="confirm.done.value" :rows="{ 未交齐的住户: told }" />
   </section>
 </template>

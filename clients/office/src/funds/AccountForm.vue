@@ -3,6 +3,7 @@ import { want, type Schema } from '../api/client'
 import { useEdit } from '../drafts/useEdit'
 import DateField from '../parts/DateField.vue'
 import FormDialog from '../parts/FormDialog.vue'
+import { dateOf } from '../words'
 import type { Purpose } from './purpose'
 
 // Into which account households pay, and by when: they read it on the phone. A collection has its own due day.
@@ -17,6 +18,8 @@ const edit = useEdit(
   { labels: { holder: '户名', bank: '开户行', number: '账号', due_on: '交款期限' } },
 )
 const { form } = edit
+const DAYS_TO_PAY = 30
+if (props.purpose.type === 'lift') form.due_on ||= dateOf(new Date(Date.now() + DAYS_TO_PAY * 86_400_000))
 
 async function store() {
   const { due_on, ...account } = form

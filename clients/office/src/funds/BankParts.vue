@@ -77,7 +77,7 @@ async function finish(): Promise<void> {
       </p>
     </div>
     <p v-if="found && !found.total" class="w hint">
-      没有找到。只能记给筹资中的住户、电梯的出资户，或者尚未交齐的认缴。
+      没有找到。只能记给筹资中的住户、电梯的出资户，或者尚未交齐的出资。
     </p>
     <p v-else-if="found && found.total > found.items.length" class="w hint">
       共 {{ found.total }} 项，这里是前 {{ found.items.length }} 项，请写上小区全名和房号。

@@ -120,13 +120,13 @@ defineExpose({ begin, correct, refused })
     @keydown.enter="$event.repeat && $event.preventDefault()"
   >
     <div class="head">
-      <h2>
-        <LineIcon name="banknote" />{{ corrected ? '改一笔交款' : '登记交款' }}
-        <small :class="{ amber: day && day !== dateOf() }">{{ day ? fullDay(day) : '今天' }}收的</small>
-      </h2>
+      <h2 v-if="corrected || !$slots.title"><LineIcon name="banknote" />{{ corrected ? '改一笔交款' : '登记交款' }}</h2>
+      <slot v-else name="title" />
+      <small :class="day && day !== dateOf() ? 'amber' : 'soft'">{{ day ? fullDay(day) : '今天' }}收的</small>
       <button v-if="corrected" type="button" class="link" @click="begin()">不改了</button>
       <button type="button" class="link" :aria-expanded="showsMore" @click="showsMore = !showsMore">其他方式</button>
       <button type="button" class="link" @click="toggleDating">{{ isDating || day ? '改回今天' : '改日期' }}</button>
+      <slot name="links" />
     </div>
     <div class="typed">
       <label class="door-field">
@@ -137,12 +137,15 @@ defineExpose({ begin, correct, refused })
           <span class="soft">{{ due.label }}</span>
           <b>{{ dueWords }}</b>
         </template>
+        <span v-else-if="till.of === 'lift'" class="soft">输门牌，回车，<br />带出应出的金额</span>
       </p>
       <label ref="amountLabel" class="amount">
         金额（元）<HundredthsInput v-model="form.amount" unit="元" :class="{ doubt: isDoubtful }" />
       </label>
       <label class="reference">收据号（选填）<input v-model="form.reference" maxlength="64" /></label>
-      <button :class="{ go: isPrimary }">登记<span class="key-cap">回车</span></button>
+      <button :class="{ go: isPrimary }">
+        {{ till.of === 'lift' ? '登记交款' : '登记' }}<span class="key-cap">回车</span>
+      </button>
     </div>
     <div v-if="isDating || day || showsMore || form.source !== 'cash'" class="more">
       <DateField v-if="isDating || day" v-model="day" label="收款日期" :max="dateOf()" required />
@@ -197,7 +200,9 @@ defineExpose({ begin, correct, refused })
     </p>
     <p v-else-if="choices" class="told line" role="alert">
       {{
-        till.of === 'collection' ? '这项筹资中没有这个门牌。' : '没有这个门牌的认缴。请核对门牌，或者先登记签字、认缴。'
+        till.of === 'collection'
+          ? '这项筹资中没有这个门牌。'
+          : '这个门牌没有应出的钱。请核对门牌，或者先登记签字、代记愿意。'
       }}
     </p>
     <p v-else-if="entered && !due" class="told line" :class="{ ok: !entered.voucher.warnings?.length }" role="status">
@@ -205,7 +210,9 @@ defineExpose({ begin, correct, refused })
       {{ entered.voucher.reference }}。
       <span v-for="warning in entered.voucher.warnings" :key="warning.code">{{ warning.message }}。</span>
     </p>
-    <p v-else-if="!refused" class="soft line">输门牌，回车，带出应出的金额；再回车，登记。</p>
+    <p v-else-if="!refused && till.of === 'collection'" class="soft line">
+      输门牌，回车，带出应出的金额；再回车，登记。
+    </p>
   </form>
 </template>
 
@@ -215,9 +222,8 @@ defineExpose({ begin, correct, refused })
 .cash-entry {
   padding: 14px 20px;
 }
-.head h2 small.amber {
-  color: var(--wait);
-  font-weight: 600;
+.head small {
+  font-size: 13px;
 }
 .typed :deep(.doubt) {
   border-color: var(--wait);

@@ -1,17 +1,17 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { api, want, type Schema } from '../api/client'
+import { api, want } from '../api/client'
 import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, day, yuan } from '../words'
 import { nameVoucher } from './offers'
+import type { Entry } from './purpose'
 
-type Item = Schema['StaffLedgerItem']
-defineProps<{ items: Item[]; total: number }>()
+defineProps<{ items: Entry[]; total: number }>()
 const emit = defineEmits<{ changed: [] }>()
-const wrong = ref<Item>()
+const wrong = ref<Entry>()
 
 /** A reversal stands as a negative sum in the column of what it cancels. A transfer only moves spending. */
-function listSums({ kind, in_fen, out_fen }: Item): [income: number, spending: number] {
+function listSums({ kind, in_fen, out_fen }: Entry): [income: number, spending: number] {
   if (kind === 'reversal') return [-out_fen, -in_fen]
   return kind === 'transfer' ? [0, out_fen - in_fen] : [in_fen, out_fen]
 }

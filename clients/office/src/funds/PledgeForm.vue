@@ -10,16 +10,17 @@ import YuanField from '../parts/YuanField.vue'
 import HomeField from '../registry/HomeField.vue'
 import { CODES, dateOf, day, yuan } from '../words'
 import { describePerson, listPeople } from './payers'
-import { recordBalance, SOURCES, type Ground, type Purpose, type Source } from './purpose'
+import { PLEDGE_WORDS, recordBalance, SOURCES, type Ground, type Pledge, type Purpose, type Source } from './purpose'
 
-// A pledge that somebody handed in at the office.
-const props = defineProps<{ purpose: Purpose; estateId: string }>()
-const emit = defineEmits<{ close: []; stored: [] }>()
+// A pledge that somebody handed in at the office. With subsidyFen it begins as a lift's subsidy of that sum.
+const props = defineProps<{ purpose: Purpose; estateId: string; subsidyFen?: number }>()
+const emit = defineEmits<{ close: []; stored: [pledge: Pledge] }>()
 type Contributor = Schema['ContributorBody']['type']
 type Kind = NonNullable<Schema['StaffPledgeBody']['offer']>
 type Way = Source | Kind
-const form = reactive({ amount_fen: 0, source: 'cash' as Way, due_on: '', note: '' })
-const type = ref<Contributor>('household')
+const isSubsidy = props.subsidyFen !== undefined
+const form = reactive({ amount_fen: props.subsidyFen ?? 0, source: 'cash' as Way, due_on: '', note: '' })
+const type = ref<Contributor>(isSubsidy ? 'treasury' : 'household')
 const name = ref('')
 const home = ref('')
 const door = ref('')
@@ -72,15 +73,14 @@ async function store() {
     giver_id: giver.value || undefined,
     purpose: props.purpose,
   }
-  await want(api.POST('/api/v1/staff/pledges', { body }))
-  emit('stored')
+  emit('stored', await want(api.POST('/api/v1/staff/pledges', { body })))
 }
 const typed = { form, type, name, door, home, giver, ground, balance }
 </script>
 
 <template>
-  <FormDialog title="登记认缴" deed="登记" :keep="typed" :run="store" @close="$emit('close')">
-    <label class="w">
+  <FormDialog :title="'登记' + (isSubsidy ? '补贴' : PLEDGE_WORDS[purpose.type])" :deed="isSubsidy ? '下一步' : '登记'" :keep="typed" :run="store" @close="$emit('close')">
+    <label v-if="!isSubsidy" class="w">
       出资人
       <select v-model="type">
         <option v-for="(words, code) in CODES.contributor" :key="code" :value="code">{{ words }}</option>
@@ -93,7 +93,7 @@ const typed = { form, type, name, door, home, giver, ground, balance }
       <select v-model="home" required>
         <option value="" disabled>请选择</option>
         <option v-for="h in joining.data.value" :key="h.property_id" :value="h.property_id">
-          {{ h.label }}，分摊 {{ yuan(h.share_fen) }} 元
+          {{ h.label }}，应出 {{ yuan(h.share_fen + (h.back_fen ?? 0)) }} 元
         </option>
       </select>
     </label>
@@ -130,6 +130,6 @@ const typed = { form, type, name, door, home, giver, ground, balance }
       本户维修资金余额 {{ yuan(fund.data.value.balance_fen!) }} 元（{{ day(fund.data.value.as_of!) }}对账）。
     </p>
     <p v-if="form.source === 'maintenance_fund'" class="hint w">登记到账前，须经业主表决同意使用维修资金。</p>
-    <DateField v-model="form.due_on" label="交款期限" />
+    <DateField v-if="!isSubsidy" v-model="form.due_on" label="交款期限" />
   </FormDialog>
 </template>

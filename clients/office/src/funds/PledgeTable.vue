@@ -9,12 +9,13 @@ import { CODES, fullDay, yuan } from '../words'
 import { formatPledged, formatReceived, isUnpriced, nameKind, nameStatus } from './offers'
 import { listBeside } from './takings'
 import { describePayer } from './payers'
-import { whoPledged, type Pledge } from './purpose'
+import { PLEDGE_WORDS, whoPledged, type Pledge, type Purpose } from './purpose'
 import VoucherForm from './VoucherForm.vue'
 import PledgeGround from './PledgeGround.vue'
 import PledgeVouchers from './PledgeVouchers.vue'
 
-defineProps<{ pledges: Pledge[]; total: number }>()
+const props = defineProps<{ of: Purpose['type']; pledges: Pledge[]; total: number }>()
+const word = PLEDGE_WORDS[props.of]
 const emit = defineEmits<{ changed: [] }>()
 const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const withdrawn = ref<Pledge>()
@@ -50,10 +51,10 @@ const certificate = useAction((p: Pledge) =>
 
 <template>
   <section class="card">
-    <h2>认缴清单 <small>{{ total }} 笔</small></h2>
-    <p v-if="!pledges.length" class="soft">暂无认缴。住户签了电梯协议或认缴筹资后，自动列在这里；其他出资请点“登记认缴”。</p>
+    <h2>{{ word }}清单 <small>{{ total }} 笔</small></h2>
+    <p v-if="!pledges.length" class="soft">暂无{{ word }}。住户答应出钱或签了协议后，自动列在这里；其他出资请点“登记{{ word }}”。</p>
     <table v-else class="t tight">
-      <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">认缴（元）</th><th class="n">到账（元）</th><td /></tr></thead>
+      <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">{{ of === 'lift' ? '答应出' : word }}（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
         <tr v-for="p in pledges" :key="p.id">
           <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ nameStatus(p) }}</span> <span v-if="p.said_paid_on" class="tag wait">{{ fullDay(p.said_paid_on) }}说已交</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td>
@@ -65,7 +66,7 @@ const certificate = useAction((p: Pledge) =>
             <span v-if="p.leaving_fen" class="tag wait">退还 {{ yuan(p.leaving_fen) }} 元待复核</span>
             <span v-if="p.reversing_fen" class="tag wait">冲销 {{ yuan(p.reversing_fen) }} 元待复核</span>
             <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
-            <button v-if="!OVER.includes(p.status)" class="link" :aria-label="'撤回认缴：' + whoPledged(p)" @click="withdrawn = p">撤回</button>
+            <button v-if="!OVER.includes(p.status)" class="link" :aria-label="`撤回${word}：${whoPledged(p)}`" @click="withdrawn = p">撤回</button>
             <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>
             <button v-if="p.received_fen || p.in_kind_fen" class="link" :disabled="certificate.busy.value" @click="certificate.run(p)">证明</button>
           </td>
@@ -76,7 +77,7 @@ const certificate = useAction((p: Pledge) =>
     <PledgeGround v-if="grounded" :id="grounded.id" @close="grounded = undefined" @stored="emit('changed')" />
     <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
     <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
-    <DeedDialog v-if="withdrawn" title="撤回这笔认缴？" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
+    <DeedDialog v-if="withdrawn" :title="`撤回这笔${word}？`" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
       <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen > withdrawn.refunded_fen">已经到账的钱，还有 {{ yuan(withdrawn.received_fen - withdrawn.refunded_fen) }} 元要退还。</template></p>
     </DeedDialog>
     <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="closeEntry" />

@@ -43,7 +43,7 @@ async function answer(twins: Twin[], same: boolean): Promise<void> {
         :id="pledge.id"
         of="pledges"
         :words="pledge.gift ? '更正出资人' : '买卖双方另有约定'"
-        :hint="pledge.gift ? '勾选实际认缴的人。' : '勾选继续交款并领取退款的原产权人；都不勾选，则归现产权人。'"
+        :hint="pledge.gift ? '勾选实际出资的人。' : '勾选继续交款并领取退款的原产权人；都不勾选，则归现产权人。'"
         :people="pledge.gift ? people : sellers"
         :named="pledge.payer.ids"
         @done="submitted = true"

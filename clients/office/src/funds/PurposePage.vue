@@ -1,106 +1,67 @@
 <script setup lang="ts">
-import { computed, reactive, ref, watch } from 'vue'
+import { computed, reactive, ref } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import { useAction } from '../api/action'
-import { api, want, type Schema } from '../api/client'
-import { saveFile } from '../api/files'
+import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import CollectionForm from '../collections/CollectionForm.vue'
 import CollectionsCard from '../collections/CollectionsCard.vue'
 import SchemeCollection from '../collections/SchemeCollection.vue'
-import LiftSettlement from '../lifts/LiftSettlement.vue'
-import SplitTable from '../messages/SplitTable.vue'
-import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
 import PageHead from '../parts/PageHead.vue'
 import { onAskedForm } from '../way/errand'
 import { fullDay, yuan } from '../words'
-import CashEntry from './CashEntry.vue'
 import ExpenseForm from './ExpenseForm.vue'
+import LedgerDeeds from './LedgerDeeds.vue'
+import LedgerPapers from './LedgerPapers.vue'
 import LedgerTable from './LedgerTable.vue'
 import PayAccount from './PayAccount.vue'
 import PledgeForm from './PledgeForm.vue'
 import PledgeTable from './PledgeTable.vue'
 import type { Purpose } from './purpose'
 import PageTurner from '../parts/PageTurner.vue'
-import PublishDialog from '../parts/PublishDialog.vue'
-import PledgePapers from './PledgePapers.vue'
 import RefundChoice from './RefundChoice.vue'
-import type { Till } from './till'
 import VoucherChecks from './VoucherChecks.vue'
 
-// Income and expenditure of one lift or one estate, each with its voucher.
-const props = defineProps<{ type: Purpose['type']; id: string }>()
+// Income and expenditure of one estate, each with its voucher.
+const props = defineProps<{ id: string }>()
 const route = useRoute()
 const router = useRouter()
-const purpose = computed<Purpose>(() => ({ type: props.type, id: props.id }))
-const query = computed(() => ({ purpose_type: props.type, purpose_id: props.id }))
-type Form = '' | 'pledge' | 'expense' | 'publish' | 'collection' | 'scheme' | 'receipts' | 'refunds'
+const purpose: Purpose = { type: 'estate', id: props.id }
+const query = { purpose_type: purpose.type, purpose_id: props.id }
+type Form = '' | 'pledge' | 'expense' | 'collection' | 'scheme' | 'refunds'
 const asked = ref<Form>('')
-const FORMS: Record<string, Form> = {
-  collect_balances: 'receipts', pay_refunds: 'refunds',
-  record_expenses: 'expense', ...(props.type === 'estate' && { new_collection: 'collection' }),
-}
+const FORMS: Record<string, Form> = { pay_refunds: 'refunds', record_expenses: 'expense', new_collection: 'collection' }
 onAskedForm(Object.keys(FORMS), (code) => (asked.value = code === 'new_collection' && route.query.scheme ? 'scheme' : FORMS[code]!))
 
 const SIZE = 200
 const pages = reactive({ ledger: 1, pledges: 1 })
-const ledger = useQuery(() => want(api.GET('/api/v1/staff/ledger', { params: { query: { ...query.value, page: pages.ledger, page_size: SIZE } } })))
-const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: { query: { ...query.value, page: pages.pledges, page_size: SIZE } } })))
+const ledger = useQuery(() => want(api.GET('/api/v1/staff/ledger', { params: { query: { ...query, page: pages.ledger, page_size: SIZE } } })))
+const pledges = useQuery(() => want(api.GET('/api/v1/staff/pledges', { params: { query: { ...query, page: pages.pledges, page_size: SIZE } } })))
 const place = computed(() => ledger.data.value?.purpose)
 const name = computed(() => place.value?.label ?? '台账')
 const checks = ref<InstanceType<typeof VoucherChecks>>()
-const till: Till | undefined = props.type === 'lift' ? { of: 'lift', id: props.id } : undefined
-const entry = ref<InstanceType<typeof CashEntry>>()
-watch([asked, entry], () => {
-  if (asked.value !== 'receipts' || !entry.value) return
-  asked.value = ''
-  void entry.value.begin(String(route.query.door ?? ''))
-})
-const settlement = ref<InstanceType<typeof LiftSettlement>>()
 const payAccount = ref<InstanceType<typeof PayAccount>>()
 const account = computed(() => payAccount.value?.named)
 const sums = computed(() => ledger.data.value?.overview)
 const published = computed(() => ledger.data.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
 const running = computed(() => published.value.filter((c) => c.status === 'open').map((c) => c.title))
-const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), checks.value?.refresh(), settlement.value?.refresh()])
-
-const table = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.xlsx', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.xlsx'))
-const print = useAction(() => saveFile(api.GET('/api/v1/staff/ledger.pdf', { params: { query: query.value }, parseAs: 'blob' }), name.value + '收支.pdf'))
-async function publish() {
-  const notice = await want(api.POST('/api/v1/staff/ledger/publish', { body: { purpose: purpose.value } }))
-  await router.push(notice.published ? '/notices/' + notice.notice_id : `/notices/${notice.notice_id}/draft`)
-}
-const remind = useAction(async () => (await want(api.POST('/api/v1/staff/ledger/remind', { body: { purpose: purpose.value } }))).households)
-const reminded = ref<Schema['MessagesChannelCounts']>()
-const anyDue = computed(() => Object.values(reminded.value ?? {}).some(Boolean))
-const remindAll = async () => (reminded.value = await remind.run())
+const changed = () => Promise.all([ledger.refresh(), pledges.refresh(), checks.value?.refresh()])
 </script>
 
 <template>
   <PageHead :title="name" :estate-id="place?.estate_id">
-    <template #crumb><RouterLink to="/funds">资金</RouterLink><template v-if="place?.unit_id"> / <RouterLink :to="`/lifts/${place.unit_id}?plan=${id}`">电梯方案</RouterLink></template></template>
-    <button v-if="type === 'estate'" @click="asked = 'collection'">发起筹资</button>
+    <template #crumb><RouterLink to="/funds">资金</RouterLink></template>
+    <button @click="asked = 'collection'">发起筹资</button>
     <button @click="asked = 'expense'">登记支出</button>
-    <MenuButton words="打印">
-      <button :disabled="print.busy.value" @click="print.run">打印收支明细</button>
-      <button :disabled="table.busy.value" @click="table.run">下载收支明细</button>
-      <PledgePapers v-if="pledges.data.value?.total" :purpose="purpose" :name="name" />
-    </MenuButton>
+    <MenuButton words="打印"><LedgerPapers :purpose="purpose" :name="name" :has-pledges="!!pledges.data.value?.total" /></MenuButton>
     <MenuButton words="更多">
-      <button :disabled="remind.busy.value" @click="remindAll">提醒交款</button>
-      <button :disabled="!place" @click="asked = 'publish'">向业主公开</button>
-      <RouterLink class="button" :to="`/funds/${type}/${id}/balances`">维修资金余额</RouterLink>
+      <LedgerDeeds :purpose="purpose" :name="name" :audience="{ type: 'estate', id }" />
+      <RouterLink class="button" :to="`/funds/estate/${id}/balances`">维修资金余额</RouterLink>
     </MenuButton>
     <button class="go" @click="asked = 'pledge'">登记认缴</button>
   </PageHead>
-  <ActionNote class="note" :refused="table.refused.value ?? print.refused.value ?? remind.refused.value" :done="reminded && !anyDue">没有到期未缴、今天尚未提醒的住户。</ActionNote>
-  <section v-if="anyDue" class="card" role="status">
-    <h2>交款提醒 <small>今天已经提醒过的不再发送，也不计入</small></h2>
-    <SplitTable :rows="{ 本次: reminded }" />
-  </section>
   <PayAccount ref="payAccount" :key="id" :purpose="purpose" @changed="changed" />
   <LoadState :data="ledger.data.value" :failed="ledger.failed.value" thing="这本台账" @again="ledger.refresh">
     <CollectionsCard :collections="ledger.data.value!.collections" />
@@ -120,10 +81,8 @@ const remindAll = async () => (reminded.value = await remind.run())
         <button class="link" @click="router.replace({ query: { do: 'name_account' } })">收款账户</button>
       </p>
     </section>
-    <CashEntry v-if="till" ref="entry" :till="till" @changed="changed" />
-    <VoucherChecks ref="checks" :purpose-id="id" :till="till" @checked="changed" @correct="entry?.correct($event)" />
-    <LiftSettlement v-if="type === 'lift'" ref="settlement" :key="id" :plan-id="id" :name="name" @changed="changed" />
-    <PledgeTable :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
+    <VoucherChecks ref="checks" :purpose-id="id" @checked="changed" />
+    <PledgeTable of="estate" :pledges="pledges.data.value?.items ?? []" :total="pledges.data.value?.total ?? 0" @changed="changed">
       <PageTurner v-if="(pledges.data.value?.total ?? 0) > SIZE" v-model="pages.pledges" :total="pledges.data.value!.total" :size="SIZE" unit="笔" />
     </PledgeTable>
     <LedgerTable :items="ledger.data.value!.items" :total="ledger.data.value!.total" @changed="changed">
@@ -133,13 +92,6 @@ const remindAll = async () => (reminded.value = await remind.run())
   <PledgeForm v-if="asked === 'pledge' && place" :purpose="purpose" :estate-id="place.estate_id" @close="asked = ''" @stored="changed" />
   <CollectionForm v-if="asked === 'collection'" :estate-id="id" @close="asked = ''" />
   <SchemeCollection v-if="asked === 'scheme' && account" :scheme-id="String(route.query.scheme)" :has-account="!!account.account" :running="running" @close="asked = ''" />
-  <PublishDialog v-if="asked === 'publish' && place" :title="name + '收支公布'" :audience="place.unit_id ? { type: 'unit', id: place.unit_id } : { type: 'estate', id: place.estate_id }" :run="publish" @close="asked = ''">
-    <p>以公告公布本台账的收支，不写住户的门牌。</p>
-  </PublishDialog>
   <RefundChoice v-if="asked === 'refunds' && pledges.data.value" :pledges="pledges.data.value.items" @close="asked = ''" @stored="changed" />
   <ExpenseForm v-if="asked === 'expense' && ledger.data.value" :purpose="purpose" :payable="ledger.data.value.payable ?? {}" :collections="published" @close="asked = ''" @stored="changed" />
 </template>
-
-<style scoped>
-.note { margin-bottom: 14px; }
-</style>

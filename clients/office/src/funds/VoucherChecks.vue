@@ -11,14 +11,14 @@ import { shortYuan, type Till } from './till'
 import type { Voucher } from './twins'
 import VoucherRow from './VoucherRow.vue'
 
-// What one person entered and another books: everything, or what belongs to one purpose. Beside a till's CashEntry
-// it also lists what was checked today, and lets the clerk correct her own receipts.
+// What one person entered and another books: everything, or what belongs to one purpose. With a till it lets
+// the clerk correct her own receipts, and with a collection's it also lists what was checked today.
 const props = defineProps<{ purposeId?: string; till?: Till }>()
 const emit = defineEmits<{ checked: []; correct: [voucher: Voucher] }>()
 const isNarrow = props.till?.of === 'collection'
 const list = useQuery(() => {
   const collectionId = isNarrow ? props.till?.id : undefined
-  const query = { page_size: 200, purpose_id: props.purposeId, collection_id: collectionId, with_today: !!props.till }
+  const query = { page_size: 200, purpose_id: props.purposeId, collection_id: collectionId, with_today: isNarrow }
   return want((props.till ? allPages : api).GET('/api/v1/staff/receipts', { params: { query } }))
 })
 
@@ -88,7 +88,7 @@ const check = useAction(async (): Promise<void> => {
 <template>
   <section v-if="total || isNarrow || refusals.length" class="card flat voucher-checks">
     <h2>
-      <LineIcon name="list-checks" />{{ till ? '今天的和待复核的' : '凭证待复核' }} <small>{{ total }} 笔</small>
+      <LineIcon name="list-checks" />{{ isNarrow ? '今天的和待复核的' : '凭证待复核' }} <small>{{ total }} 笔</small>
       <span v-if="isNarrow" class="links">
         <button v-if="total" class="link" :aria-pressed="showsPapers" @click="showsPapers = !showsPapers">
           看收据号
@@ -104,7 +104,7 @@ const check = useAction(async (): Promise<void> => {
               <input type="checkbox" aria-label="全选" :checked="ticked.length > 0" :disabled="!ticked.length && !hasPlainRows" @change="tickAll" />
             </td>
             <th v-if="isNarrow">门牌</th>
-            <th v-for="head in isNarrow ? [] : ['交款人或收款方', '用途', '凭证号', '日期和登记人']" :key="head">
+            <th v-for="head in isNarrow ? [] : ['交款人或收款方', purposeId ? '说明' : '用途', '凭证号', '日期和登记人']" :key="head">
               {{ head }}
             </th>
             <th class="n">应出</th>
@@ -119,6 +119,7 @@ const check = useAction(async (): Promise<void> => {
           :row="row"
           :has-ticks="hasTicks"
           :is-narrow="isNarrow"
+          :names-purpose="!purposeId"
           :shows-paper="showsPapers"
           :is-correctable="isCorrectable(row)"
           :is-being-reversed="reversals.some((reversal) => reversal.reverses === row.paper.id)"

@@ -14,6 +14,7 @@ const props = defineProps<{
   row: CheckRow
   hasTicks: boolean
   isNarrow?: boolean
+  namesPurpose?: boolean
   showsPaper?: boolean // in a narrow list, also of a usual payment
   isCorrectable?: boolean
   isBeingReversed?: boolean
@@ -66,7 +67,7 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
           {{ row.who }} {{ row.voucher?.payer?.names }}<small>{{ row.what }}</small>
         </td>
         <td>
-          <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><small>{{ paper.note }}</small>
+          <RouterLink v-if="namesPurpose" :to="row.link">{{ row.purpose }}</RouterLink><small>{{ paper.note }}</small>
         </td>
         <td>
           {{ paper.reference }}<small><FileLinks :paths="row.files" words="查看单据" /></small>

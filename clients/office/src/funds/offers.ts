@@ -14,8 +14,10 @@ export const formatReceived = (pledge: Pledge): string => (isInKind(pledge) ? ''
 const IN_KIND_STATUSES: Record<string, string> = { part_received: '部分提供', received: '已提供' }
 
 /** Labour and goods are never said to be 到账. */
-export const nameStatus = (pledge: Pledge): string =>
-  (isInKind(pledge) && IN_KIND_STATUSES[pledge.status]) || CODES.pledge_status[pledge.status]!
+export function nameStatus(pledge: Pledge): string {
+  if (pledge.purpose.type === 'lift' && pledge.status === 'pledged') return '答应出'
+  return (isInKind(pledge) && IN_KIND_STATUSES[pledge.status]) || CODES.pledge_status[pledge.status]!
+}
 
 export function nameKind(offer: Pledge): string {
   if (!isInKind(offer)) return '出钱'

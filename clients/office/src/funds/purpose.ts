@@ -4,11 +4,15 @@ import { CODES } from '../words'
 
 export type Purpose = Schema['PurposeBody']
 export type Pledge = Schema['StaffPledgeBody']
+export type Entry = Schema['StaffLedgerItem']
 export type Ground = NonNullable<Pledge['ground']>
 export type Source = Pledge['sources'][number]['source']
 
 /** Sources of money, each once; the housing fund has two codes. */
 export const SOURCES = CODES.source as Record<Source, string>
+
+/** What a pledge is called on the pages of a lift and of an estate. */
+export const PLEDGE_WORDS = { lift: '出资', estate: '认缴' }
 
 export const nameOf = (c: Pledge['contributor']) => c.label || c.name || CODES.contributor[c.type]!
 export const whoPledged = (pledge: Pledge) => nameOf(pledge.contributor)

@@ -16,7 +16,7 @@ async function noteYes(): Promise<void> {
     plan_version: props.plan.version,
     contributor: { type: 'household', property_id: props.row.property_id },
     source: 'cash',
-    amount_fen: props.row.state!.share_fen,
+    amount_fen: props.row.bill,
   } as const
   await want(api.POST('/api/v1/staff/pledges', { body }))
   emit('stored')
@@ -31,17 +31,17 @@ async function takeBackYes(): Promise<void> {
 
 <template>
   <DeedButton v-if="row.noted_pledge_id" class="link" words="撤回代记" title="撤回代记的“愿意”？" :run="takeBackYes">
-    {{ row.label }}的认缴撤回，恢复为没回答。已绑定的业主可在手机的“消息”里看到。
+    {{ row.label }}答应的出资撤回，恢复为没回答。已绑定的业主可在手机的“消息”里看到。
   </DeedButton>
   <template v-else-if="row.may_note_decline">
     <DeedButton
       v-if="!row.decline_noted_staff"
       class="link"
       words="代记愿意"
-      :title="`${row.label}说愿意出 ${shortYuan(row.state!.share_fen)} 元？`"
+      :title="`${row.label}说愿意出 ${shortYuan(row.bill)} 元？`"
       :run="noteYes"
     >
-      以您的名义记为本户的认缴，不算投票、签字。已绑定的业主可在手机的“消息”里看到。业主自己答复的，以本人的为准。
+      以您的名义记为本户答应出资，不算投票、签字。已绑定的业主可在手机的“消息”里看到。业主自己答复的，以本人的为准。
     </DeedButton>
     <DeclineNote
       class="link"

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import type { Schema } from '../api/client'
+import type { Pledge } from '../funds/purpose'
 import { shortYuan } from '../funds/till'
-import BarLine from '../parts/BarLine.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import { groupByFloor } from '../parts/floors'
 import LineIcon from '../parts/LineIcon.vue'
@@ -13,6 +13,7 @@ import AnswerNote from './AnswerNote.vue'
 import { describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
 import type { Home, Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
+import RefundCell from './RefundCell.vue'
 import { scanPaths, type Scans, type Signature } from './signatures'
 import { isStanding, sumOf, type Page } from './terms'
 
@@ -24,8 +25,10 @@ const props = defineProps<{
   objections?: Schema['ObjectionBody'][]
   isFull?: boolean
   isCollecting?: boolean // it shows the payments at any stage
+  chosen?: string // the home whose payment is being typed
+  pledges?: Pledge[]
 }>()
-defineEmits<{ changed: [] }>()
+defineEmits<{ changed: []; refund: [pledge: Pledge] }>()
 const rows = computed(() => listRows(props.homes, props.page))
 const showsPayments = computed(
   () => props.isCollecting || (!props.isFull && !!props.page && isAboutPayments(props.page)),
@@ -33,6 +36,11 @@ const showsPayments = computed(
 const isSigning = computed(() => !!props.page && hasReached(props.page, 'agreement'))
 const showsAnswers = computed(() => props.isFull || (!isSigning.value && !showsPayments.value))
 const isSettled = computed(() => rows.value.some((row) => row.part_fen !== undefined))
+const showsFloors = computed(() => !showsPayments.value || rows.value.some((row) => row.floor === null))
+const caption = computed((): string => {
+  const hasAdvance = rows.value.some((row) => row.state?.back_fen) && !(showsPayments.value && isSettled.value)
+  return '单位：元' + (hasAdvance ? ' · 应出里含先垫的补贴' : '')
+})
 const papers = computed(() => {
   const states = props.page?.agreement.homes ?? []
   const heads: Partial<Record<Signature['kind'], string>> = {}
@@ -47,10 +55,9 @@ const sums = computed(() => {
   if (showsPayments.value) {
     columns.push({ head: '折价', fenOf: (row) => row.in_kind_fen })
     columns.push({ head: '已退', fenOf: (row) => row.refunded_fen })
-    columns.push({ head: '多交', fenOf: (row) => row.overpaid_fen })
     columns.push({ head: isSettled.value ? '应补' : '还差', fenOf: (row) => row.open_fen, isAmber: true })
-    columns.push({ head: '应退', fenOf: (row) => row.refund_claim_fen, isAmber: true })
   } else if (props.isFull || isSigning.value) {
+    if (props.isFull) columns.push({ head: '补贴到了退回', fenOf: (row) => row.state?.back_fen })
     columns.push({ head: '年运行费', fenOf: (row) => row.state?.yearly_fen })
     columns.push({ head: '获得补偿', fenOf: (row) => row.state?.compensation_fen })
   }
@@ -60,12 +67,11 @@ const sums = computed(() => {
   }
   return columns.filter((column) => rows.value.some(column.fenOf))
 })
-const dueOf = (row: Row): number => (showsPayments.value ? row.asked_fen || row.due : (row.state?.share_fen ?? 0))
+const dueOf = (row: Row): number => (showsPayments.value ? row.asked_fen || row.due : row.bill)
 const write = computed(() => (rows.value.some((row) => dueOf(row) % 100 || row.paid_fen % 100) ? yuan : shortYuan))
 const total = (fenOf: (row: Row) => number | undefined): string => write.value(sumOf(rows.value.map(fenOf)))
-const most = computed(() => Math.max(1, ...rows.value.map((row) => row.due)))
 /** A plan asks only the homes that pay. */
-const isUnasked = (row: Row): boolean => !!props.page && row.answer === 'none' && !row.state?.share_fen
+const isUnasked = (row: Row): boolean => !!props.page && !row.bill
 const counts = computed(() =>
   Object.entries(CODES.lift_answer)
     .map(([code, words]) => ({
@@ -93,33 +99,31 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
   <section class="card flat" aria-label="各户">
     <h2>
       <LineIcon name="house" />各户
-      <small v-if="page">
-        单位：元{{ showsPayments && !isSettled && page.money.due_on ? ` · ${fullDay(page.money.due_on)}前交` : '' }}
-      </small>
+      <small v-if="page">{{ caption }}</small>
       <span class="controls">
         <MissingFloors :homes="homes.filter((h) => h.floor === null && !h.accessory)" @stored="$emit('changed')" />
         <RevealPurpose v-if="!isFull" :home-ids="homes.map((h) => h.property_id)" />
         <slot />
       </span>
     </h2>
-    <table>
+    <table :class="{ 'doors-first': !showsFloors }">
       <thead>
         <tr>
-          <th>楼层</th>
+          <th v-if="showsFloors">楼层</th>
           <th>门牌</th>
           <th v-if="page" class="n">{{ showsPayments && isSettled ? '应承担' : '应出' }}</th>
           <th v-if="showsAnswers">{{ page ? '愿不愿意出' : '想不想装' }}（不是表决）</th>
           <th v-for="head in papers" :key="head">{{ head }}</th>
-          <template v-if="showsPayments">
-            <th class="n">已收</th>
-            <td />
-          </template>
+          <th v-if="showsPayments" class="n">已交</th>
           <th v-for="({ head }, i) in sums" :key="i" class="n cut" :title="head">{{ head }}</th>
+          <td v-if="showsPayments" />
         </tr>
       </thead>
       <tbody v-for="floor in groupByFloor(rows)" :key="floor.name">
-        <tr v-for="(row, n) in floor.homes" :key="row.property_id">
-          <th v-if="!n" :rowspan="floor.homes.length" :class="{ amber: row.floor === null }">{{ floor.name }}</th>
+        <tr v-for="(row, n) in floor.homes" :key="row.property_id" :class="{ chosen: row.property_id === chosen }">
+          <th v-if="!n && showsFloors" :rowspan="floor.homes.length" :class="{ amber: row.floor === null }">
+            {{ floor.name }}
+          </th>
           <td>
             <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
             <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>
@@ -137,42 +141,38 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
           </td>
           <td v-for="(_, kind) in papers" :key="kind">
             <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
-              <LineIcon v-if="words.startsWith('已签')" class="met-w" name="check" />
+              <LineIcon v-if="words.startsWith('已签') && !showsPayments" class="met-w" name="check" />
               <span :class="{ soft: words === '不用签', amber: words === '表示不签' }">{{ words }}</span>
               <small v-if="day && (isFull || (!showsPayments && !showsAnswers))" class="soft">{{ fullDay(day) }}</small>
               <FileLinks v-if="!showsPayments" :paths="scansOf(row, kind)" words="扫描件" />
             </template>
           </td>
-          <template v-if="showsPayments">
-            <td class="n">{{ row.received_fen ? write(row.received_fen) : row.due ? '—' : '' }}</td>
-            <td class="bar">
-              <BarLine
-                v-if="row.due"
-                :whole="row.due"
-                :parts="[{ value: row.paid_fen }]"
-                :style="{ width: (100 * row.due) / most + '%' }"
-              />
-            </td>
-          </template>
+          <td v-if="showsPayments && row.asked_fen && !row.open_fen" class="n met-w">
+            <LineIcon name="check" /> {{ write(row.received_fen) }}
+          </td>
+          <td v-else-if="showsPayments" class="n">
+            {{ row.received_fen ? write(row.received_fen) : row.due ? '—' : '' }}
+          </td>
           <td v-for="({ fenOf, isAmber }, i) in sums" :key="i" class="n" :class="{ amber: isAmber }">
             {{ fenOf(row) ? write(fenOf(row)!) : '' }}
+          </td>
+          <td v-if="showsPayments" class="n">
+            <RefundCell :row="row" :pledges="pledges ?? []" @refund="$emit('refund', $event)" />
           </td>
         </tr>
       </tbody>
       <tfoot>
         <tr>
           <th>合计</th>
-          <td>{{ rows.length }} 户</td>
+          <td v-if="showsFloors">{{ rows.length }} 户</td>
           <td v-if="page" class="n">{{ total(dueOf) }}</td>
           <td v-if="showsAnswers" class="answer">{{ counts }}</td>
           <td v-for="(_, kind) in papers" :key="kind">
             {{ kind === 'agreement' ? `${page!.agreement.signed}/${page!.agreement.paying} 户` : '' }}
           </td>
-          <template v-if="showsPayments">
-            <td class="n">{{ total((row) => row.received_fen) }}</td>
-            <td />
-          </template>
+          <td v-if="showsPayments" class="n">{{ total((row) => row.received_fen) }}</td>
           <td v-for="({ fenOf }, i) in sums" :key="i" class="n">{{ total(fenOf) }}</td>
+          <td v-if="showsPayments" />
         </tr>
       </tfoot>
     </table>
@@ -209,7 +209,11 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
 }
 tr > * {
   height: 28px;
-  padding: 0 0 0 20px;
+  padding: 0 0 0 14px;
+}
+tr > :first-child:not(td),
+.doors-first tr > :first-child {
+  padding-left: 20px;
 }
 tr > :last-child {
   padding-right: 20px;
@@ -248,11 +252,7 @@ td > :deep(.owner-phones) {
   margin-left: 8px;
   font-size: 13px;
 }
-.bar {
-  width: 20%;
-}
-.bar :deep(.g) {
-  min-width: 0;
-  height: 8px;
+.chosen {
+  background: var(--brand-soft);
 }
 </style>

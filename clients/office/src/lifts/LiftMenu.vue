@@ -4,10 +4,11 @@ import { api, want } from '../api/client'
 import { asRefusal } from '../api/refusal'
 import EntryWarnings from '../doubts/EntryWarnings.vue'
 import { endingsVersion } from '../endings/endings'
+import LedgerDeeds from '../funds/LedgerDeeds.vue'
 import OutsideButton from '../outside/OutsideButton.vue'
 import DeedButton from '../parts/DeedButton.vue'
 import MenuButton from '../parts/MenuButton.vue'
-import { newLiftOwner } from '../way/errand'
+import { newLiftOwner, useAskForm } from '../way/errand'
 import BuyInDialog from './BuyInDialog.vue'
 import HearingForm from './HearingForm.vue'
 import LiftVote from './LiftVote.vue'
@@ -19,6 +20,7 @@ const props = defineProps<{ page: Page }>()
 const emit = defineEmits<{ changed: []; requested: [] }>()
 const { id = '', unit, unit_id: unitId } = props.page.plan
 const form = ref<'sign' | 'hear' | 'vote' | 'join'>()
+const ask = useAskForm()
 const close = () => (form.value = undefined)
 const state = computed(() => props.page.agreement)
 const outside = computed(() => state.value.homes.filter((home) => !home.joins))
@@ -48,7 +50,12 @@ async function withdraw(reason: string): Promise<void> {
 
 <template>
   <MenuButton words="更多">
-    <RouterLink class="button" :to="'/funds/lift/' + id">收支台账</RouterLink>
+    <button @click="ask('collect_payments')">登记交款</button>
+    <button @click="ask('new_pledge')">登记出资</button>
+    <LedgerDeeds :purpose="{ type: 'lift', id }" :name="unit + '加装电梯'" :audience="{ type: 'unit', id: unitId }" />
+    <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
+    <button @click="ask('balances')">维修资金余额</button>
+    <hr />
     <RouterLink class="button" :to="'/lifts/new?unit=' + unitId">新增方案</RouterLink>
     <template v-if="page.plan.status === 'open'">
       <RouterLink class="button" :to="'/lifts/plans/' + id">修改方案</RouterLink>
@@ -69,3 +76,11 @@ async function withdraw(reason: string): Promise<void> {
   <BuyInDialog v-if="form === 'join'" :plan-id="id" :outside="outside" @close="close" @proposed="emit('changed')" />
   <EntryWarnings v-model="warnings" />
 </template>
+
+<style scoped>
+hr {
+  margin: 4px 0;
+  border: 0;
+  border-top: 1px solid var(--line);
+}
+</style>

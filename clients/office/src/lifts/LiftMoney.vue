@@ -1,101 +1,192 @@
 <script setup lang="ts">
 import { computed } from 'vue'
-import { allPages, want } from '../api/client'
-import { useQuery } from '../api/query'
-import { describeBeside } from '../funds/takings'
+import { whoPledged, type Entry, type Pledge } from '../funds/purpose'
 import { shortYuan } from '../funds/till'
-import ActionNote from '../parts/ActionNote.vue'
 import BarLine from '../parts/BarLine.vue'
 import BigFigure from '../parts/BigFigure.vue'
 import LineIcon from '../parts/LineIcon.vue'
+import { useAskForm } from '../way/errand'
 import { fullDay } from '../words'
-import { isAboutPayments, listRows } from './homes'
+import { describePaidHomes, isAboutPayments, isSettled, listRows } from './homes'
 import { sumOf, type Page } from './terms'
 
-// What a variant costs and, once homes pay, what has come in and gone out.
-const props = defineProps<{ page: Page }>()
-defineEmits<{ settle: [] }>()
-const id = props.page.plan.id!
-const rows = computed(() => listRows(props.page.homes, props.page))
-const payers = computed(() => rows.value.filter((row) => row.due > 0))
-const due = computed((): number => sumOf(rows.value.map((row) => row.due)))
+// What a variant costs and, once homes pay, two sums that a reader can add up: what is missing, and what is left.
+const props = defineProps<{ page: Page; pledges: Pledge[]; entries: Entry[] }>()
+defineEmits<{ receive: [pledge: Pledge] }>()
+const ask = useAskForm()
 const money = computed(() => props.page.money)
-/** A lift that has ended asks for nothing until it is settled, and what homes paid is no overpayment. */
-const beside = computed((): string =>
-  describeBeside(money.value.asked_fen ? money.value : { ...money.value, overpaid_fen: 0 }),
-)
-const lines = computed(() => {
-  const { plan, money } = props.page
-  const subsidy = plan.subsidy_fen ? `含补贴 ${shortYuan(plan.subsidy_fen)} 元` : '未计补贴'
-  return {
-    [`总价（${subsidy}）`]: plan.cost_fen,
-    ...(!money.booked && !!plan.compensation_fen && { 另加补偿: plan.compensation_fen }),
-    ...(!money.booked && !!plan.other_fen && { 其他资金: plan.other_fen }),
-    ...(money.booked && { 已支出: money.spent_fen, 账上结余: money.held_fen }),
-  }
+const payers = computed(() => listRows(props.page.homes, props.page).filter((row) => row.due > 0))
+const showsSums = computed((): boolean => isAboutPayments(props.page) || money.value.booked)
+
+type Line = [sign: string, name: string, fen: number]
+/** Leaves out the lines between the first and the last that are 0. */
+const shorten = (lines: Line[]): Line[] => lines.filter(([sign, , fen]) => fen || sign === '' || sign === '=')
+const columns = computed((): Line[][] => {
+  const m = money.value
+  const outside = m.held_fen - (m.received_fen - m.refunded_fen - m.spent_fen)
+  const open: Line[] = [
+    ['', '应收', m.asked_fen],
+    ['−', '已收', m.received_fen],
+    ['−', '折价', m.in_kind_fen],
+    ['+', '已退', m.refunded_fen],
+    ['+', isSettled(props.page) ? '应退' : '多交', m.overpaid_fen],
+    ['=', '还差', m.open_fen],
+  ]
+  const held: Line[] = [
+    ['', '已收', m.received_fen],
+    ['+', '补贴等', outside],
+    ['−', '已退', m.refunded_fen],
+    ['−', '已支出', m.spent_fen],
+    ['=', '结余', m.held_fen],
+  ]
+  return (m.asked_fen ? [open, held] : [held]).map(shorten) // a lift that has ended asks for nothing
 })
 
-/** The expenses that were booked before the works, the largest first. */
-const { data: advances, failed } = useQuery(async () => {
-  if (!props.page.way.paid_without_works) return []
-  const query = { purpose_type: 'lift', purpose_id: id } as const
-  const { items } = await want(allPages.GET('/api/v1/staff/ledger', { params: { query } }))
-  return items.filter((item) => item.kind === 'expense' && !item.reversed).sort((a, b) => b.out_fen - a.out_fen)
+const costs = computed(() => {
+  const { cost_fen: cost, compensation_fen: compensation, subsidy_fen: subsidy, other_fen: other } = props.page.plan
+  return Object.entries({ 总价: cost, 另加补偿: compensation, 补贴: subsidy, 其他资金: other }).filter(([, fen]) => fen)
 })
+
+const hints = computed((): string[] => {
+  const { asked_fen: asked, overpaid_fen: overpaid } = money.value
+  const advanced = sumOf(props.page.agreement.homes.map((home) => home.back_fen))
+  if (isSettled(props.page) || (showsSums.value && !asked)) return []
+  const whole = showsSums.value ? '应收里' : '其中'
+  return [
+    advanced ? `${whole}有各户先垫的补贴 ${shortYuan(advanced)}，补贴到账后退回。` : '',
+    overpaid ? `结余里有多交的 ${shortYuan(overpaid)}，还没退还。` : '',
+  ].filter(Boolean)
+})
+
+/** The money of others than the homes that has yet to come. The subsidy has a line of its own. */
+const awaited = computed(() =>
+  props.pledges.filter(
+    ({ contributor: from, to_come_fen: fen }) => fen && !from.property_id && from.type !== 'treasury',
+  ),
+)
+const subsidyToCome = computed((): number => {
+  const own = props.pledges.filter((pledge) => pledge.contributor.type === 'treasury')
+  if (own.some((pledge) => pledge.received_fen || pledge.to_come_fen)) return sumOf(own.map((p) => p.to_come_fen))
+  return showsSums.value && props.page.plan.status === 'open' ? (props.page.plan.subsidy_fen ?? 0) : 0
+})
+
+/** The booked expenses, the largest first. */
+const expenses = computed(() =>
+  props.entries.filter((entry) => entry.kind === 'expense' && !entry.reversed).sort((a, b) => b.out_fen - a.out_fen),
+)
 </script>
 
 <template>
   <section class="card" aria-label="资金">
     <h2>
-      <LineIcon name="wallet" />资金
-      <small v-if="isAboutPayments(page)"
-        >{{ payers.filter((row) => row.paid_fen >= row.due).length }}/{{ payers.length }} 户交齐</small
-      >
-      <button v-if="page.money.booked" class="link" @click="$emit('settle')">结算</button>
+      <LineIcon name="wallet" />资金 <small>单位：元</small>
+      <span class="deeds">
+        <button v-if="money.booked" class="link" @click="ask('settlement')">结算</button>
+        <button class="link" @click="ask('name_account')">收款账户</button>
+      </span>
     </h2>
-    <template v-if="isAboutPayments(page)">
-      <p class="figure">
-        <BigFigure
-          label="已收"
-          :value="shortYuan(money.received_fen)"
-          :unit="money.asked_fen ? `/${shortYuan(money.asked_fen)} 元` : '元'"
-        />
-      </p>
-      <BarLine
-        v-if="money.asked_fen"
-        :whole="money.asked_fen"
-        :parts="[{ value: money.asked_fen - money.open_fen }]"
-        size="thick"
-      />
-      <p v-if="beside" class="soft">{{ beside }}</p>
+    <template v-if="showsSums">
+      <template v-if="money.asked_fen">
+        <p class="figure">
+          <BigFigure v-if="money.open_fen" label="还差" :value="shortYuan(money.open_fen)" />
+          <BigFigure v-else label="已收齐" :value="shortYuan(money.asked_fen)" />
+          {{ describePaidHomes(page) }}
+        </p>
+        <BarLine :whole="money.asked_fen" :parts="[{ value: money.asked_fen - money.open_fen }]" size="thick" />
+      </template>
+      <div class="sums">
+        <div v-for="(lines, i) in columns" :key="i">
+          <p
+            v-for="[sign, name, fen] in lines"
+            :key="name"
+            :data-sign="sign"
+            :class="{ amber: name === '还差' && fen }"
+          >
+            <span>{{ name }}</span> {{ shortYuan(fen) }}
+          </p>
+        </div>
+      </div>
     </template>
-    <p v-else class="figure"><BigFigure :label="`${payers.length} 户共出`" :value="shortYuan(due)" unit="元" /></p>
-    <ul class="lines">
-      <li v-for="(fen, name) in lines" :key="name">
-        <span class="soft">{{ name }}</span> <b>{{ shortYuan(fen!) }} 元</b>
-      </li>
-    </ul>
+    <template v-else>
+      <p class="figure">
+        <BigFigure :label="`${payers.length} 户共出`" :value="shortYuan(sumOf(payers.map((row) => row.due)))" />
+      </p>
+      <p v-for="[name, fen] in costs" :key="name" class="across">
+        <span class="soft">{{ name }}</span> <b>{{ shortYuan(fen!) }}</b>
+      </p>
+    </template>
+    <p v-for="words in hints" :key="words" class="hint">{{ words }}</p>
+    <p v-if="subsidyToCome" class="across">
+      <span>补贴 {{ shortYuan(subsidyToCome) }} 还没入账</span>
+      <button class="link" @click="ask('await_subsidy')">登记补贴到账</button>
+    </p>
+    <p v-for="pledge in awaited" :key="pledge.id" class="across">
+      <span>{{ whoPledged(pledge) }} {{ shortYuan(pledge.to_come_fen) }} 还没入账</span>
+      <button class="link" @click="$emit('receive', pledge)">登记到账</button>
+    </p>
     <div v-if="page.way.paid_without_works" class="told">
       <b class="amber"><LineIcon name="triangle-alert" /> 已付款，未登记开工</b>
-      <p v-if="advances?.[0]">
-        {{ fullDay(advances[0].on) }}{{ advances[0].payee ? '付给' + advances[0].payee : '付出' }}
-        {{ shortYuan(advances[0].out_fen) }} 元{{ advances.length > 1 ? `，另有 ${advances.length - 1} 笔` : '' }}
+      <p v-if="expenses[0]">
+        {{ fullDay(expenses[0].on) }}{{ expenses[0].payee ? '付给' + expenses[0].payee : '付出' }}
+        {{ shortYuan(expenses[0].out_fen) }} 元{{ expenses.length > 1 ? `，另有 ${expenses.length - 1} 笔` : '' }}
       </p>
-      <ActionNote :refused="failed" />
     </div>
   </section>
 </template>
 
 <style scoped>
-h2 > .link {
-  font-size: 13px;
+.deeds {
+  display: flex;
+  gap: 16px;
+  margin-left: auto;
+  font-size: 14px;
   font-weight: 400;
+}
+.figure,
+.across {
+  display: flex;
+  align-items: baseline;
+  justify-content: space-between;
+  gap: 12px;
+  margin-top: 4px;
 }
 .card .figure {
   margin: 2px 0 6px;
 }
-.lines > li {
-  padding-top: 5px;
+.sums {
+  display: flex;
+  gap: 28px;
+  margin: 6px 0 4px;
+}
+.sums > div {
+  display: flex;
+  flex: 1;
+  flex-direction: column;
+}
+.sums p {
+  display: flex;
+  align-items: baseline;
+  line-height: 24px;
+}
+.sums p::before {
+  content: attr(data-sign);
+  width: 16px;
+  color: var(--ink-2);
+}
+.sums span {
+  margin-right: auto;
+  color: var(--ink-2);
+  font-size: 14px;
+}
+.sums p:last-child {
+  margin-top: auto;
+  padding-top: 2px;
+  border-top: 1px solid var(--ink-3);
+  font-size: 17px;
+  font-weight: 600;
+}
+.hint {
+  margin-top: 0;
 }
 .told {
   margin-top: 8px;

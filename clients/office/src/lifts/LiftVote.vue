@@ -1,14 +1,17 @@
 <script setup lang="ts">
+import { watch } from 'vue'
 import { useRouter } from 'vue-router'
+import { useAction } from '../api/action'
 import { allPages, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { useEdit } from '../drafts/useEdit'
+import ActionNote from '../parts/ActionNote.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import type { Plan } from './terms'
 import { draftVote } from './vote'
 
-// Names the owners' vote that decides on a variant.
-const props = defineProps<{ plan: Plan }>()
+// Names the owners' vote that decides on a variant. draftsAtOnce: it asks nothing if there is no vote to choose.
+const props = defineProps<{ plan: Plan; draftsAtOnce?: boolean }>()
 const emit = defineEmits<{ close: []; drafted: []; named: [] }>()
 const router = useRouter()
 const NEW = 'new'
@@ -40,12 +43,17 @@ async function store() {
   await want(edit.PUT('/api/v1/staff/lift-plans/{id}/motion', { params: { path: { id: props.plan.id! } }, body: form }))
   emit('named')
 }
+
+const atOnce = useAction(store)
+watch(motions.data, (votes) => props.draftsAtOnce && !votes!.length && atOnce.run(), { once: true })
 </script>
 
 <template>
-  <FormDialog :title="plan.title + '由哪一次表决决定'" :deed="form.motion_id === NEW ? '新建表决' : '确定'" :edit="edit" :run="store" @close="$emit('close')">
+  <p v-if="draftsAtOnce && (motions.loading.value || atOnce.busy.value)" class="soft" role="status">正在新建表决…</p>
+  <FormDialog v-else :title="plan.title + '由哪一次表决决定'" :deed="form.motion_id === NEW ? '新建表决' : '确定'" :edit="edit" :run="store" @close="$emit('close')">
     <label class="w">表决<select v-model="form.motion_id" required><option value="" disabled>请选择</option><option v-for="m in motions.data.value" :key="m.id" :value="m.id">{{ m.title }}</option><option :value="NEW">按这个方案新建表决</option></select></label>
     <p v-if="form.motion_id === NEW" class="hint w">先建草稿，核对后再发布。</p>
     <p v-else-if="form.motion_id" class="hint w">请先核对那次表决的全文，写的应是这一版方案。</p>
+    <ActionNote class="w" :refused="motions.failed.value ?? atOnce.refused.value" />
   </FormDialog>
 </template>

@@ -7,13 +7,22 @@ import type { HomeState, Signature } from './signatures'
 import type { Page } from './terms'
 
 export type Home = Schema['StaffLiftHomeBody']
-/** due: the home's share or, after a settlement, its part. state is missing where the plan lacks the home. */
-export type Row = Home & { state?: HomeState; due: number }
+/**
+ * bill: the home's share with the subsidy that it advances. due: that or, after a settlement, its part.
+ * state is missing where the plan lacks the home.
+ */
+export type Row = Home & { state?: HomeState; bill: number; due: number }
 
 export const hasReached = (page: Page, stage: string): boolean =>
   indexOfStage(LIFT_STAGES, page.way.stage) >= indexOfStage(LIFT_STAGES, stage)
 export const isAboutPayments = (page: Page): boolean =>
-  hasReached(page, 'payment') || page.homes.some((home) => home.paid_fen)
+  hasReached(page, 'payment') || page.homes.some((home) => home.received_fen || home.paid_fen)
+export const isSettled = (page: Page): boolean => page.homes.some((home) => home.part_fen !== undefined)
+
+export function describePaidHomes(page: Page): string {
+  const asked = page.homes.filter((home) => home.asked_fen)
+  return asked.length ? `${asked.filter((home) => !home.open_fen).length}/${asked.length} 户交齐` : ''
+}
 
 const NO_MONEY = {
   asked_fen: 0,
@@ -39,7 +48,9 @@ export function listRows(homes: Home[], page?: Page): Row[] {
   return [...homes, ...gone]
     .map((home) => {
       const state = states.find((each) => each.property_id === home.property_id)
-      return { ...home, state, due: home.part_fen ?? state?.share_fen ?? 0 }
+      const bill = (state?.share_fen ?? 0) + (state?.back_fen ?? 0)
+      const answer = page && !bill ? 'none' : home.answer // a wish for a lift is no answer on paying
+      return { ...home, state, answer, bill, due: home.part_fen ?? bill }
     })
     .filter(({ accessory, state }) => !accessory || state?.joins || state?.occupied || state?.compensation_fen)
 }
@@ -69,5 +80,5 @@ export function describePaper(home: HomeState, kind: Signature['kind']): { words
   if (refusal) return { words: '表示不签', day: refusal.signed_on }
   if (kind === 'consent') return { words: home.occupied ? '未签' : '' }
   if (home.joins && home.lapsed?.accept) return { words: '所签已失效', day: home.lapsed.signed_on }
-  return { words: home.share_fen ? '未签' : '不用签' }
+  return { words: home.share_fen || home.back_fen ? '未签' : '不用签' }
 }

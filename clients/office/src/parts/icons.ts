@@ -10,6 +10,7 @@ import chartColumn from 'lucide-static/icons/chart-column.svg?raw'
 import check from 'lucide-static/icons/check.svg?raw'
 import checkCheck from 'lucide-static/icons/check-check.svg?raw'
 import chevronDown from 'lucide-static/icons/chevron-down.svg?raw'
+import chevronRight from 'lucide-static/icons/chevron-right.svg?raw'
 import circle from 'lucide-static/icons/circle.svg?raw'
 import circleArrowRight from 'lucide-static/icons/circle-arrow-right.svg?raw'
 import circleCheck from 'lucide-static/icons/circle-check.svg?raw'
@@ -48,6 +49,7 @@ import scrollText from 'lucide-static/icons/scroll-text.svg?raw'
 import search from 'lucide-static/icons/search.svg?raw'
 import settings from 'lucide-static/icons/settings.svg?raw'
 import smile from 'lucide-static/icons/smile.svg?raw'
+import stamp from 'lucide-static/icons/stamp.svg?raw'
 import table from 'lucide-static/icons/table.svg?raw'
 import triangleAlert from 'lucide-static/icons/triangle-alert.svg?raw'
 import undo2 from 'lucide-static/icons/undo-2.svg?raw'
@@ -71,6 +73,7 @@ export const icons = {
   check,
   'check-check': checkCheck,
   'chevron-down': chevronDown,
+  'chevron-right': chevronRight,
   circle,
   'circle-arrow-right': circleArrowRight,
   'circle-check': circleCheck,
@@ -109,6 +112,7 @@ export const icons = {
   search,
   settings,
   smile,
+  stamp,
   table,
   'triangle-alert': triangleAlert,
   'undo-2': undo2,

@@ -45,7 +45,7 @@ async function reveal(reason: string) {
     <section v-if="page.pledges?.length" class="card">
       <h2>出资</h2>
       <table class="t tight">
-        <thead><tr><th>用途</th><th class="n">认缴（元）</th><th class="n">到账（元）</th></tr></thead>
+        <thead><tr><th>用途</th><th class="n">答应出（元）</th><th class="n">到账（元）</th></tr></thead>
         <tbody>
           <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="`/funds/${p.purpose.type}/${p.purpose.id}`">{{ CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ nameStatus(p) }}</span></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td></tr>
         </tbody>

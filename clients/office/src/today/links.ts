@@ -37,8 +37,7 @@ function linkToPlace(code: Job['code'], place: Place | undefined): string | unde
   if (place.survey_id) return `/surveys/${place.survey_id}?do=read_results`
   if (place.notice_id) return '/notices/' + place.notice_id
   if (place.collection_id) return '/funds/collections/' + place.collection_id
-  if (code === 'said_paid' && place.unit_id) return `/lifts/${place.unit_id}?plan=${place.lift_plan_id}&do=collect_payments`
-  if (place.lift_plan_id) return '/funds/lift/' + place.lift_plan_id
+  if (place.lift_plan_id) return `/lifts/${place.unit_id}?plan=${place.lift_plan_id}&do=${code === 'said_paid' ? 'collect_payments' : 'settlement'}`
   if (code === 'said_paid') return '/funds/estate/' + place.estate_id
   if (place.unit_id) return '/lifts/' + place.unit_id
   return `/estates/${place.estate_id}${code === 'managers' || code === 'offers' ? '' : '/committee'}`

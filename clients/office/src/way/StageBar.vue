@@ -5,6 +5,7 @@ import { daysLeft } from '../words'
 // The stages of an estate or a lift. now: the index of the present one, -1 before the first, their number after the
 // last. since: the day on which it began. notes: a few words under a stage, by its index.
 // lacking: the indexes of the stages that still lack something. held: the index of one that cannot begin yet.
+// opened: makes the stages buttons; the index of the one whose details are shown, or -1.
 const props = defineProps<{
   stages: string[]
   now: number
@@ -12,7 +13,9 @@ const props = defineProps<{
   since?: string | null
   held?: number
   notes?: Record<number, string>
+  opened?: number
 }>()
+defineEmits<{ open: [index: number] }>()
 
 const isLacking = (index: number): boolean => index < props.now && props.lacking.includes(index)
 
@@ -31,12 +34,21 @@ function describe(index: number): string {
       :class="{ done: i < now, now: i === now, lacking: isLacking(i) || i === held }"
       :aria-current="i === now ? 'step' : undefined"
     >
-      <span v-if="i < now && !isLacking(i)" class="rung" role="img" aria-label="已办完"><LineIcon name="check" /></span>
-      <span v-else-if="i === held" class="rung"><LineIcon name="lock" /></span>
-      <span v-else class="rung" :data-number="i + 1" aria-hidden="true" />
-      <span>
-        {{ words }} <small v-if="describe(i)">{{ describe(i) }}</small>
-      </span>
+      <component
+        :is="opened === undefined ? 'span' : 'button'"
+        class="stage"
+        :aria-expanded="opened === undefined ? undefined : i === opened"
+        @click="$emit('open', i)"
+      >
+        <span v-if="i < now && !isLacking(i)" class="rung" role="img" aria-label="已办完"
+          ><LineIcon name="check"
+        /></span>
+        <span v-else-if="i === held" class="rung"><LineIcon name="lock" /></span>
+        <span v-else class="rung" :data-number="i + 1" aria-hidden="true" />
+        <span>
+          {{ words }} <small v-if="describe(i)">{{ describe(i) }}</small>
+        </span>
+      </component>
     </li>
   </ol>
 </template>
@@ -68,6 +80,24 @@ li:not(:last-child)::after {
   height: 2px;
   margin: 0 12px 0 4px;
   background: var(--none);
+}
+.stage {
+  display: flex;
+  align-items: center;
+  gap: inherit;
+  padding: 0;
+  border: 0;
+  background: none;
+  color: inherit;
+  font: inherit;
+  text-align: left;
+  white-space: normal;
+}
+[aria-expanded='true'] {
+  font-weight: 600;
+}
+[aria-expanded='true'] .rung {
+  box-shadow: 0 0 0 2px var(--ink-3);
 }
 small {
   display: block;

@@ -65,6 +65,13 @@ export function onAskedForm(codes: string[], open: (code: string) => void): void
   watch(() => route.query.do, openAsked)
 }
 
+/** Returns a function that asks for one of this page's forms, as its address would. */
+export function useAskForm(): (code: string) => void {
+  const route = useRoute()
+  const router = useRouter()
+  return (code) => void router.replace({ query: { ...route.query, door: undefined, do: code } })
+}
+
 /** Returns a ref for a part of a page, which is scrolled into view when the address names it (?do=code). */
 export function useAskedSection(code: string): ShallowRef<HTMLElement | undefined> {
   const section = shallowRef<HTMLElement>()
