@@ -76,6 +76,7 @@ func (s *Server) setHooks() {
 			s.Lifts.FollowOutcome, s.Collections.FollowOutcome, s.Doubts.FollowCancellation,
 		},
 		CaveatHooks:      []voting.CaveatHook{s.Lifts.FollowChallenge, s.Collections.FollowCaveat},
+		CompareShares:    lifts.CompareShares,
 		DoorListCode:     s.Codes.DoorListCodeImage,
 		SummarizeDoubts:  s.Doubts.Summarize,
 		ListDoubtMatters: s.Doubts.ListMatters,

@@ -187,8 +187,13 @@ func (s *State) Home(propertyID string) *HomeState {
 // LinkMotion records which owners' motion (表决事项) votes on the current version of a lift plan. The motion must be a
 // special one (特别事项) without options, have the subject "lift", and be put to the owners of the plan's stairwell,
 // building or estate. It returns ErrVoted if the motion already linked to this version currently counts as passed or
-// is suspended.
+// is suspended, and voting.ErrStaleShares if the motion is running and the registry has outdated the plan's shares.
 func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, motionID string) error {
+	return s.LinkMotionKeeping(ctx, caller, planID, motionID, "")
+}
+
+// LinkMotionKeeping is like LinkMotion, but keeps the outdated shares whose differences the digest names.
+func (s *Service) LinkMotionKeeping(ctx context.Context, caller model.Caller, planID, motionID, digest string) error {
 	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockPlan(tx, planID)
 		if err != nil {
@@ -204,6 +209,11 @@ func (s *Service) LinkMotion(ctx context.Context, caller model.Caller, planID, m
 		p, err := s.linkVersion(tx, held, m, "body.motion_id")
 		if err != nil {
 			return err
+		}
+		if m.Stage == model.StagePublished {
+			if err := s.keepSharesFor(ctx, tx, caller, held, digest); err != nil {
+				return err
+			}
 		}
 		if err := voting.BindVersion(s.DB, tx, s.Vault, motionID, p.As.Digest); err != nil {
 			return err

@@ -1,15 +1,11 @@
 package lifts
 
 import (
-	"context"
 	"slices"
-
-	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
-	"gongdi/model/rule/share"
 	"gongdi/service/registry"
 	"gongdi/service/support/endings"
 )
@@ -87,42 +83,4 @@ func DescribeOutdatedPlans() endings.Consequence {
 		return nil
 	}
 	return endings.Consequence{Tables: "lift_plans lift_shares", Apply: describe, Revert: describe}
-}
-
-// CompareWithRegistry returns the homes whose data in a lift plan differs from the current registry. These are the
-// homes that have left the stairwell, and its new homes except parking spaces, storerooms and common rooms. If the plan
-// divides a cost by floor area, paying homes whose area has changed are included too.
-func (s *Service) CompareWithRegistry(ctx context.Context, p *Plan) ([]registry.OutdatedHome, error) {
-	return compareWithRegistry(s.DB.Read(ctx), p)
-}
-
-func compareWithRegistry(db *gorm.DB, p *Plan) ([]registry.OutdatedHome, error) {
-	homes, err := homesOf(db, p.Plan.UnitID)
-	if err != nil {
-		return nil, err
-	}
-	found := []registry.OutdatedHome{}
-	add := func(id, label, message string) {
-		found = append(found, registry.OutdatedHome{PropertyID: id, Label: label, Message: message})
-	}
-	t := p.As.Terms
-	byArea := usesArea(t.Sharing) || t.Running.Yearly > 0 && usesArea(t.Running.Sharing)
-	for _, s := range p.Shares {
-		switch h := byID(homes, s.PropertyID); {
-		case h == nil:
-			add(s.PropertyID, s.Label, "已注销或不在本单元，方案中仍有这一户")
-		case byArea && s.Weight+int64(s.Yearly) > 0 && !registry.EqualValues(s.Area, h.Area):
-			add(s.PropertyID, s.Label, registry.DescribeAreaChange(s.Area, h.Area)+"，方案仍按原面积分摊")
-		}
-	}
-	for _, h := range homes {
-		if p.Share(h.ID) == nil && !h.Use.Accessory() {
-			add(h.ID, h.Label, "现属本单元，方案中没有这一户")
-		}
-	}
-	return found, nil
-}
-
-func usesArea(s share.Sharing) bool {
-	return s.Mode == share.Area || s.Mode == share.CoefficientArea || s.Mode == share.FloorThenArea
 }

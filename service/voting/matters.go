@@ -46,7 +46,8 @@ func findSpecialMatter(text string) string {
 
 // checkMatters adds warnings to f, the result of the checks before a vote is published. It warns of a question that is
 // set to an ordinary majority, although its text mentions a subject that needs a three-quarters majority. It also warns
-// if a lift plan on the ballot is out of date, for example because the plan was revised or withdrawn.
+// if a lift plan on the ballot is out of date, for example because the plan was revised or withdrawn, and finds
+// the plans whose shares the registry has outdated.
 func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error {
 	for _, q := range m.Motions() {
 		if q.Kind != model.Ordinary {
@@ -58,6 +59,9 @@ func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error
 		}
 	}
 	lifts, err := s.ListLifts(tx, m)
+	if err != nil {
+		return err
+	}
 	f.Lifts = motion.LiftsOnBallot(lifts, nil)
 	for _, l := range f.Lifts {
 		if l.Outdated {
@@ -65,5 +69,6 @@ func (s *Service) checkMatters(tx *gorm.DB, m *model.Motion, f *Preflight) error
 				"电梯方案“%s”已经修改、撤回或者另有表决，这次表决不能决定现行方案。请到方案页面重新发起", l.Title))
 		}
 	}
+	f.StaleShares, err = s.findStaleShares(tx, lifts)
 	return err
 }

@@ -31,6 +31,8 @@ type Preflight struct {
 
 	Lifts []motion.BallotLift `json:"lift_plans,omitempty" doc:"the lift plans that the ballots will name"`
 
+	StaleShares *StaleShares `json:"stale_shares,omitempty" doc:"the lift plans whose shares rest on areas, floors or homes that have since been corrected; publishing is refused with lift_shares_stale until they are revised or kept"`
+
 	Questions []rollquestion.RollQuestion `json:"questions" doc:"the open questions of an owners' vote's roll; publishing is refused with roll_undecided until they are answered"`
 	Unsourced []string                    `json:"without_area_source,omitempty" doc:"in an owners' vote: the ids of the homes whose area has no recorded source"`
 
@@ -63,6 +65,12 @@ type Publication struct {
 // Publish freezes the voter roll and publishes the motion (发布). The motion becomes scheduled, or open if its opening
 // time has passed.
 func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (Publication, error) {
+	return s.PublishKeeping(ctx, caller, id, "")
+}
+
+// PublishKeeping is like Publish, but keeps the outdated lift shares whose differences the digest names; see
+// Preflight.StaleShares.
+func (s *Service) PublishKeeping(ctx context.Context, caller model.Caller, id, digest string) (Publication, error) {
 	return motion.ChangeVotes(ctx, s.Base, id, func(tx *gorm.DB) (Publication, error) {
 		m, err := s.LockMotion(tx, id)
 		if err != nil {
@@ -84,6 +92,12 @@ func (s *Service) Publish(ctx context.Context, caller model.Caller, id string) (
 		}
 		if len(found.Questions) > 0 {
 			return Publication{}, roll.ErrUndecided.WithExtra("questions", found.Questions)
+		}
+		err = found.StaleShares.Keep(digest, func(verb, reason string) error {
+			return s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, verb, reason)
+		})
+		if err != nil {
+			return Publication{}, err
 		}
 		if err := s.linkOptions(tx, m); err != nil {
 			return Publication{}, err

@@ -223,8 +223,9 @@ func (h *handlers) linkMotion(ctx context.Context, in *struct {
 	Body struct {
 		MotionID string `json:"motion_id" minLength:"1" maxLength:"64" doc:"the id of a special motion (特别事项) with the subject lift, for the plan's stairwell, building or estate"`
 	}
+	Keep string `query:"keep_shares" maxLength:"64" doc:"for a running motion: the digest of stale_shares in the refusal lift_shares_stale, to keep the shares although the registry has changed"`
 }) (*api.Nothing, error) {
-	return nil, h.Lifts.LinkMotion(ctx, api.Caller(ctx), in.ID, in.Body.MotionID)
+	return nil, h.Lifts.LinkMotionKeeping(ctx, api.Caller(ctx), in.ID, in.Body.MotionID, in.Keep)
 }
 
 func (h *handlers) hearLift(ctx context.Context, in *struct {

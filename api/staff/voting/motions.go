@@ -330,8 +330,11 @@ type publishedBody struct {
 	Warnings []motion.Remark `json:"warnings"`
 }
 
-func (h *handlers) publishMotion(ctx context.Context, in *api.IDPath) (*api.Body[publishedBody], error) {
-	p, err := h.Voting.Publish(ctx, api.Caller(ctx), in.ID)
+func (h *handlers) publishMotion(ctx context.Context, in *struct {
+	api.IDPath
+	Keep string `query:"keep_shares" maxLength:"64" doc:"the digest of the preflight's stale_shares, to vote on those lift plans as they are"`
+}) (*api.Body[publishedBody], error) {
+	p, err := h.Voting.PublishKeeping(ctx, api.Caller(ctx), in.ID, in.Keep)
 	if err != nil {
 		return nil, err
 	}

@@ -21,7 +21,7 @@ var Subjects = map[string]string{
 var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"mark_danger": "标为险情", "name_departments": "指定参与部门",
 
-	"answer_roll": "名册确认",
+	"answer_roll": "名册确认", "keep_shares": "名册更正后仍按原电梯方案",
 
 	"accept": "登记验收", "add": "新增", "announce": "公布进度", "answer_objection": "答复异议", "answer_report": "答复名册异议",
 	"answer_request": "答复申请", "apply": "存入", "approve_representation": "认可代表", "assign": "分配", "bar": "禁止代理",

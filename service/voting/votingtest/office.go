@@ -119,6 +119,7 @@ func NewOffice(t *testing.T, db *store.DB) *Office {
 func newVoting(b *motion.Base) *voting.Service {
 	s := voting.New(b)
 	s.Lifts = lifts.FindVoted
+	s.CompareShares = lifts.CompareShares
 	s.Assembly.Committees = &committees.Service{DB: b.DB, Vault: b.Vault, Key: b.Key, Clock: b.Clock}
 	doubted := &doubts.Service{DB: b.DB, Vault: b.Vault, Voting: s, Clock: b.Clock,
 		Endings: &endings.Service{DB: b.DB, Vault: b.Vault, Clock: b.Clock}}

@@ -152,6 +152,7 @@ function remove() {
         :id="stored.id"
         :draft="draft"
         :preflight="preflight"
+        :recheck="check"
         :save="save.run"
         :may-save="!unfilled && !save.busy.value"
         :is-unsaved="isUnsaved"

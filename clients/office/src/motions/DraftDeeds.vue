@@ -2,6 +2,7 @@
 import { computed, nextTick, ref } from 'vue'
 import { useRouter } from 'vue-router'
 import { api, want } from '../api/client'
+import { Refusal } from '../api/refusal'
 import DeadlineQuestion from '../parts/DeadlineQuestion.vue'
 import DeedDialog from '../parts/DeedDialog.vue'
 import MenuButton from '../parts/MenuButton.vue'
@@ -9,6 +10,7 @@ import { describeUnverifiable } from '../registry/unverifiable'
 import { homeArea, count, fullDayAndTime, startWords } from '../words'
 import type { Draft, Preflight } from './draft'
 import FrozenWording from './FrozenWording.vue'
+import StaleShares from './StaleShares.vue'
 
 // The buttons of a draft's head, with the confirmations before it is published or deleted.
 const props = defineProps<{
@@ -18,6 +20,7 @@ const props = defineProps<{
   maySave: boolean
   isUnsaved: boolean // something is changed, or on its way to the server
   save: () => Promise<unknown>
+  recheck: () => Promise<void>
 }>()
 const emit = defineEmits<{ discarding: []; checkRoll: []; closeAt: [instant: string] }>()
 const asks = ref('')
@@ -65,8 +68,21 @@ async function ask(what: 'publish' | 'check'): Promise<void> {
   if (what === 'publish' && isReady.value) asks.value = otherDeadline.value ? 'deadline' : what
 }
 
+// The digest of the differences with which the clerk keeps a lift plan. Any other difference is asked about anew.
+const keptShares = ref<string>()
+const undecidedShares = computed(() => {
+  const stale = props.preflight?.stale_shares
+  return stale?.digest === keptShares.value ? undefined : stale
+})
+
 async function publish() {
-  await want(api.POST('/api/v1/staff/motions/{id}/publish', { params: { path: { id: props.id } } }))
+  const params = { path: { id: props.id }, query: { keep_shares: keptShares.value } }
+  try {
+    await want(api.POST('/api/v1/staff/motions/{id}/publish', { params }))
+  } catch (error) {
+    if (error instanceof Refusal && error.code === 'lift_shares_stale') await props.recheck()
+    throw error
+  }
   await router.push('/motions/' + props.id)
 }
 
@@ -93,8 +109,14 @@ async function discard() {
     @ignore="asks = 'publish'"
     @close="asks = ''"
   />
+  <StaleShares
+    v-if="asks === 'publish' && undecidedShares"
+    :stale="undecidedShares"
+    @keep="keptShares = undecidedShares.digest"
+    @close="asks = ''"
+  />
   <DeedDialog
-    v-if="asks === 'publish'"
+    v-else-if="asks === 'publish'"
     :title="draft.kind === 'willingness' ? '发布这次意愿征询？' : '发布这次表决？'"
     deed="发布"
     stay="返回检查"

@@ -118,7 +118,7 @@ const storeForId = async () => ((await isStored()) ? id.value : '')
     <PageHead :title="draft.title || (isPoll ? '新建意愿征询' : '新建表决')" :estate-id="estate">
       <template #crumb><RouterLink to="/motions">表决</RouterLink> / 新建 <span v-if="id && !changed" role="status">· 已保存</span></template>
       <DraftDeeds
-        :id="id" :draft="draft" :preflight="preflight" :save="save.run" :may-save="complete && !save.busy.value"
+        :id="id" :draft="draft" :preflight="preflight" :recheck="askPreflight" :save="save.run" :may-save="complete && !save.busy.value"
         :is-unsaved="changed || save.busy.value || !!files?.busy" @discarding="changed = false" @check-roll="isCheckingRoll = true"
         @close-at="draft.closes_at = $event"
       />

@@ -29,6 +29,11 @@ const allHomes = computed(() => `/homes?estate=${props.estate}&back=${props.back
         <RouterLink v-if="m.code === 'area_unknown'" :to="missingHomes">去补</RouterLink>
         <RouterLink v-else-if="m.code === 'roll_empty'" to="/estates/import">导入名册</RouterLink>
       </li>
+      <li v-for="plan in preflight.stale_shares?.plans" :key="plan.plan_id">
+        <span class="tag late">待定</span>
+        <span>“{{ plan.title }}”编制以后名册有更正。请修改方案，或在发布时选“仍按原方案”<small v-for="home in plan.homes" :key="home.property_id">{{ home.label }} {{ home.message }}</small></span>
+        <RouterLink v-if="!plan.outdated" class="below" :to="'/lifts/plans/' + plan.plan_id">修改方案</RouterLink>
+      </li>
       <li v-for="w in preflight.warnings" :key="w.message">
         <span class="tag wait">提醒</span><span>{{ w.message }}</span>
         <button v-if="w.code === 'notice_short'" class="link below" @click="$emit('postpone')">改到{{ fullDay(lawfulStart) }}</button>

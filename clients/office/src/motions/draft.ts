@@ -6,6 +6,7 @@ export type Draft = Schema['StaffDraftBody']
 
 /** What publishing would meet. */
 export type Preflight = Omit<Schema['StaffPreflightBody'], 'missing' | 'warnings'> &
+export type StaleShares = NonNullable<Preflight['stale_shares']>
   Record<'missing' | 'warnings', { code: string; message: string }[]>
 
 /** Some days ahead at an hour, in Chinese time. */
