@@ -241,6 +241,9 @@ tasks:
       - id: put-lift-plans-id-consent-property_id
         summary: 同意占用我家的专有部分
         errors: [not_occupied, not_your_home, other_variant_in_force]
+      - id: put-lift-plans-id-compensation-property_id
+        summary: 答复是否接受给我家的补偿
+        errors: [not_your_home, owners_only, plan_withdrawn, writing_required]
       - id: get-lift-plans-id-drawings-file_id
         summary: 查看电梯方案的图纸
   - name: 公告和会议

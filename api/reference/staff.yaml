@@ -573,7 +573,8 @@ staff_tasks:
     description: 协议、同意书、报批和后加入
     operations:
       - {id: get-staff-lift-plans-id-agreement-pdf, summary: 打印费用分摊协议}
-      - {id: get-staff-lift-plans-id-compensation-pdf, summary: 打印补偿协议}
+      - {id: get-staff-lift-plans-id-compensation-pdf, summary: 打印补偿清单，或者一户的补偿协议}
+      - {id: put-staff-lift-plans-id-compensation-property_id, summary: 登记一户的补偿协议，或者撤回录错的}
       - {id: get-staff-lift-plans-id-signatures-pdf, summary: 打印电梯签字表}
       - {id: post-staff-lift-plans-id-sheets, summary: 登记一张签字表上各户的签字}
       - {id: post-staff-lift-plans-id-sheets-sheet_id-confirm, summary: 复核签字表（核对无误）}

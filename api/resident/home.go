@@ -56,6 +56,8 @@ type homeBody struct {
 
 	currentNoticeIDs []string // IDs of current notices, also of those that Notices leaves out
 	openPurposeIDs   []string // IDs of the lift plans and estates for which the caller has money to pay or to get back
+
+	planNews []nextStep // see addPlanNews
 }
 
 // placedHome is a resident's binding to a home. If the binding is verified, it includes the stairwell's open lift
@@ -83,6 +85,7 @@ type taskBody struct {
 	EndsAt   *time.Time `json:"ends_at,omitempty"`
 
 	propertyID string // set if the task is a vote that concerns exactly one home
+	isConcern  bool   // the task is to rate the answer to a concern about a lift
 }
 
 type ownCases struct {
@@ -160,6 +163,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{true, markRunningTargets},
 		{true, h.addPlaces},
 		{plan.HasUnread, h.addUnread},
+		{plan.HasUnread, addPlanNews},
 	}
 	for _, part := range parts {
 		if !part.isNeeded {
@@ -401,12 +405,10 @@ func (h *handlers) addCases(ctx context.Context, r homeReader, body *homeBody) e
 // newRatingTask asks whether the case c is done. If one of the resident's own cases is merged into c, it asks about
 // that one, in her words.
 func newRatingTask(c complaints.ListedCase, cases []complaints.ListedCase) taskBody {
-	for _, own := range cases {
-		if own.ID == c.OwnCaseID {
-			return taskBody{Type: "complaint", ID: own.ID, Do: "rate", Title: own.Gist}
-		}
+	if at := slices.IndexFunc(cases, func(own complaints.ListedCase) bool { return own.ID == c.OwnCaseID }); at >= 0 {
+		c = cases[at]
 	}
-	return taskBody{Type: "complaint", ID: c.ID, Do: "rate", Title: c.Gist}
+	return taskBody{Type: "complaint", ID: c.ID, Do: "rate", Title: c.Gist, isConcern: c.LiftPlanID != ""}
 }
 
 func newRecentCase(c complaints.ListedCase) recentCase {

@@ -37,7 +37,12 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 		if err != nil {
 			return err
 		}
-		body.Next = append(body.Next, question...)
+		compensations, err := h.listCompensationSteps(ctx, variants, home)
+		if err != nil {
+			return err
+		}
+		body.Next = slices.Concat(body.Next, question, compensations)
+		body.planNews = append(body.planNews, listPlanNews(variants, home)...)
 		for _, v := range variants {
 			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v))
 			steps, err := h.listLiftSteps(ctx, v, home)

@@ -54,6 +54,9 @@ const (
 	stepRateCase       stepCode = "rate_case"       // complaint
 	stepSettleDispute  stepCode = "settle_dispute"  // motion
 	stepCollectRefund  stepCode = "collect_refund"  // pledge
+
+	stepAnswerCompensation stepCode = "answer_compensation" // lift plan
+	stepReadPlan           stepCode = "read_plan"           // lift plan
 )
 
 // stepTiers groups the step codes by priority, the most urgent first. Within a tier, steps are ordered by deadline.
@@ -61,11 +64,11 @@ var stepTiers = [][]stepCode{
 	{stepReadUrgent},
 	{stepCheckEntry},
 	{stepVote, stepHelpVote, stepSettleConflict, stepCheckPapers},
-	{stepConsent, stepAnswerShare},
+	{stepConsent, stepAnswerCompensation, stepAnswerShare},
 	{stepSign, stepAnswerTopUp},
 	{stepPledge, stepPay, stepSettleDispute},
 	{stepAnswerCase, stepAnswerBinding},
-	{stepCheckRoll, stepReadNotice, stepAnswerSurvey, stepRateCase},
+	{stepCheckRoll, stepReadNotice, stepReadPlan, stepAnswerSurvey, stepRateCase},
 	{stepCollectRefund},
 }
 
@@ -105,6 +108,8 @@ func newTaskStep(task taskBody) nextStep {
 		step.Detail = "您替" + strings.Join(task.Homes, "、") + "投"
 	case step.Code == stepAnswerCase:
 		step.isDanger = task.Urgent
+	case task.isConcern:
+		step.Topic = "这个答复您接受吗？"
 	case task.Urgent:
 		step = nextStep{Code: stepReadUrgent, Topic: "紧急通知", Button: "看通知"}
 	}

@@ -28,14 +28,14 @@ type unreadMessage struct {
 // action, except those that stand alone (see messages.StandsAlone).
 var dutySteps = []stepCode{
 	stepVote, stepHelpVote, stepSettleConflict, stepSettleDispute, stepConsent, stepSign, stepAnswerTopUp, stepPledge,
-	stepPay, stepAnswerBinding, stepAnswerShare,
+	stepPay, stepAnswerBinding, stepAnswerShare, stepAnswerCompensation,
 }
 
 // requestKinds are the kinds of message that only remind the resident of a pending action. They count as read once the
 // resident has no to-do item left for the vote, plan or pledge that they are about (see findDuty).
 var requestKinds = []string{
 	"motion_" + string(model.RemindOpened), "motion_" + string(model.RemindClosing48),
-	"motion_" + string(model.RemindClosing4), "lift_sign", "lift_consent", "pledge_due",
+	"motion_" + string(model.RemindClosing4), "lift_sign", "lift_consent", "lift_compensation", "pledge_due",
 }
 
 // newsWithRequest lists the kinds of inbox message that both ask the resident to act and carry news, such as that a

@@ -41,6 +41,8 @@ func (h *handlers) registerLifts(a *api.API) {
 		"sign the cost agreement on this version"), h.tieToPlanHome), h.signLift(model.LiftAgreement))
 	api.HandleOn(a, api.On(putRoute("/lift-plans/{id}/consent/{property_id}", tag,
 		"consent to the lift occupying part of one's property"), h.tieToPlanHome), h.signLift(model.LiftConsent))
+	api.HandleOn(a, api.On(putRoute("/lift-plans/{id}/compensation/{property_id}", tag,
+		"accept or refuse one's home's compensation; it is no vote"), h.tieToPlanHome), h.answerCompensation)
 }
 
 func (h *handlers) inUnit(r api.Route) api.RouteOn[[]registry.BoundHome] {
@@ -234,6 +236,8 @@ type myShareBody struct {
 	MayAnswer bool                     `json:"may_answer,omitempty" example:"true" doc:"true if the caller may give or change the answer on whether the home would pay its share"`
 	Answer    *liftbody.LiftAnswerBody `json:"answer,omitempty" doc:"for an owner before the vote: the home's answer on whether it would pay its share"`
 
+	CompensationAnswer *liftbody.CompensationBody `json:"compensation,omitempty" doc:"for an owner of a compensated home: the sum with the home's answer"`
+
 	Denied []doubts.OwnEntry `json:"denied,omitempty" doc:"the home's denied (否认) entries on this plan, in the format of GET /me/entries"`
 
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
@@ -304,6 +308,9 @@ func (h *handlers) myShare(ctx context.Context, p *lifts.SeenPlan, in *struct {
 		}
 		body.Answer = liftbody.NewLiftAnswer(answer)
 		body.MayAnswer = mayAnswer
+	}
+	if body.CompensationAnswer, err = h.readOwnCompensation(ctx, state.Plan, tie); err != nil {
+		return nil, err
 	}
 	if body.Denied, err = h.Doubts.ListDenied(ctx, api.Caller(ctx).ID); err != nil {
 		return nil, err

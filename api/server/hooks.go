@@ -52,7 +52,7 @@ func (s *Server) setHooks() {
 	s.Notices.Hooks = notices.Hooks{ListConcerns: lifts.ListConcernsOf, NewAuthorFilter: complaints.NewAuthorFilter}
 	s.Registry.Hooks = registry.Hooks{
 		Voted:          roll.HasHomeSince,
-		OwnerBound:     s.Funds.NotifyNewOwner,
+		OwnerBound:     s.notifyNewOwner,
 		RequestChanged: s.Waiting.FollowRequest,
 		NumbersChanged: s.Bindings.MatchAgain,
 		HomesChanged:   s.followRegistry,
@@ -91,6 +91,14 @@ func (s *Server) setHooks() {
 	}
 	s.Voting.Assembly.Hooks = assembly.Hooks{Committees: s.Committees}
 	s.Voting.Ballots.Hooks = ballot.Hooks{AcceptedChanged: s.Waiting.FollowEntry}
+}
+
+// notifyNewOwner tells a newly verified owner of her stairwell's lift, and of what her home owes for it.
+func (s *Server) notifyNewOwner(tx *gorm.DB, b *model.Binding) error {
+	if err := s.Lifts.NotifyNewOwner(tx, b); err != nil {
+		return err
+	}
+	return s.Funds.NotifyNewOwner(tx, b)
 }
 
 // followRegistry brings a change of an estate's homes to its running surveys and votes.

@@ -343,6 +343,8 @@ var who = map[string]string{
 	"GET /api/v1/lift-plans/{id}/agreement.pdf":                                       "resident",
 	"PUT /api/v1/lift-plans/{id}/agreement/{property_id}":                             "resident",
 	"PUT /api/v1/lift-plans/{id}/consent/{property_id}":                               "resident",
+	"PUT /api/v1/lift-plans/{id}/compensation/{property_id}":                          "resident",
+	"PUT /api/v1/staff/lift-plans/{id}/compensation/{property_id}":                    "street community",
 	"PUT /api/v1/lift-plans/{id}/pledges/{property_id}":                               "resident",
 	"POST /api/v1/pledges":                                                            "resident",
 	"GET /api/v1/pledges":                                                             "resident",

@@ -269,7 +269,7 @@ func (s *Server) addCases(o Options) {
 func (s *Server) addRenewal(o Options, key *evidence.Key) {
 	s.Outside = &outside.Service{DB: o.DB, Endings: s.Endings, Registry: s.Registry, Clock: o.Now}
 	s.Lifts = &lifts.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Key: key, Clock: o.Now,
-		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections}
+		ObjectionsPass: o.Settings.LiftObjectionsPass, Corrections: s.Corrections, Complaints: s.Complaints}
 	s.Funds = &funds.Service{DB: o.DB, Vault: o.Vault, Audit: s.Audit, Lifts: s.Lifts, Messages: s.Messages,
 		Safety: s.Safety, Clock: o.Now}
 	s.Bank = &bank.Service{Service: s.Funds}

@@ -17,8 +17,11 @@ var unversioned = map[string]string{
 	"/surveys/{id}/responses/{property_id}":    "typing by door: a replaced answer is stored",
 	"/motions/{id}/calls/{call_id}/outcome":    "typing by door: one's own call, whose outcome is never overwritten",
 	"/noted-declines":                          "typing by door: one tick, which never changes an owner's answer",
-	"/checklists/{id}/{code}":                  "a checklist's tick",
-	"/password":                                "needs the old password",
+
+	"/lift-plans/{id}/compensation/{property_id}": "typing by door: a dated paper, which replaces no later answer",
+
+	"/checklists/{id}/{code}": "a checklist's tick",
+	"/password":               "needs the old password",
 }
 
 func TestEveryStaffEditHasAVersionOrIsAListedException(t *testing.T) {

@@ -452,6 +452,8 @@ func moneyWords() map[string]WordList {
 			{"paid_without_works", "已付款，未登记开工"}}),
 		"lift_answer": listOf([]word[string]{{"willing", "愿意"}, {"conditional", "有条件"}, {"unwilling", "不愿意"},
 			{"neutral", "都可以"}, {"none", "没回答"}}),
+		"compensation_answer": listOf([]word[string]{{"accepted", "已接受"}, {"refused", "不接受"},
+			{"unanswered", "没答复"}}),
 		"area_review":    listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
 		"bank_direction": listOf([]word[model.Direction]{{model.MoneyIn, "收入"}, {model.MoneyOut, "支出"}}),
 		"bank_reason": listOf([]word[bank.Reason]{

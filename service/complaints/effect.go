@@ -44,7 +44,7 @@ func (d *runningStep) applyStep() error {
 		return d.advanceLead(model.PartAnswered)
 	case complaint.Rate:
 		d.setRating(c.DepartmentCode)
-		d.step.Detail = ratingOf(c.Stars, c.Resolved)
+		d.step.Detail = ratingOf(c, c.Stars, c.Resolved)
 		c.UntoldSince = nil // Whoever rates the answer knows it.
 	case complaint.CallBack:
 		return d.callBack()
@@ -215,11 +215,11 @@ func (d *runningStep) callBack() error {
 		return fault.UnknownCode("body.result", "请选择回访结果：已解决、未解决或者未联系上",
 			[]model.CallBackResult{model.CalledSettled, model.CalledUnresolved, model.CalledUnreached})
 	}
+	d.step.Detail = "回访：未联系上"
 	if d.c.CallBack != model.CalledUnreached {
 		d.c.UntoldSince = nil
+		d.step.Detail = "回访：" + describeOutcome(d.c, d.c.CallBack == model.CalledSettled)
 	}
-	d.step.Detail = map[model.CallBackResult]string{model.CalledSettled: "回访：已解决", model.CalledUnresolved: "回访：未解决",
-		model.CalledUnreached: "回访：未联系上"}[d.c.CallBack]
 	return nil
 }
 

@@ -137,7 +137,7 @@ func newCaseLine(c *ListedCase, handled *model.Complaint, m matter, now time.Tim
 		line.AnsweredAt = *handled.AnsweredAt
 	}
 	if c.HasRating() {
-		line.Rating = ratingOf(c.Stars, c.Resolved)
+		line.Rating = ratingOf(&c.Complaint, c.Stars, c.Resolved)
 	}
 	switch {
 	case handled.Overdue(now):

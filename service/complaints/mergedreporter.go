@@ -157,7 +157,7 @@ func (d *runningStep) takeMergedStep() error {
 	if err := d.prepareStep(d.act); err != nil {
 		return err
 	}
-	d.step.Detail = ratingOf(d.act.Stars, d.act.Resolved)
+	d.step.Detail = ratingOf(d.c, d.act.Stars, d.act.Resolved)
 	return d.saveStep()
 }
 

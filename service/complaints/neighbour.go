@@ -66,7 +66,8 @@ func (d *runningStep) rateAsNeighbour() error {
 	if err := d.rateJoined(d.c); err != nil {
 		return err
 	}
-	step := &model.ComplaintStep{Step: complaint.Rate, Detail: "也遇到的邻居：" + ratingOf(d.act.Stars, d.act.Resolved)}
+	step := &model.ComplaintStep{Step: complaint.Rate,
+		Detail: "也遇到的邻居：" + ratingOf(d.c, d.act.Stars, d.act.Resolved)}
 	return d.insertStep(d.tx, d.caller, d.c, step, d.act.Words)
 }
 

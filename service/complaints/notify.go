@@ -1,6 +1,7 @@
 package complaints
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -92,6 +93,12 @@ var headlines = map[complaint.Step]string{
 	model.StepSplit:          "分成两件办了",
 }
 
+// concernHeadlines replace some headlines for a concern about a lift, in which nothing is repaired.
+var concernHeadlines = map[complaint.Step]string{
+	complaint.Answer: "有答复了，这个答复您接受吗？",
+	complaint.Reopen: "有人不接受答复，重新办了",
+}
+
 // newCaseNotification returns a resident's notification about the case that she knows: c. The push has only the
 // headline.
 func newCaseNotification(c *model.Complaint, headline, detail string) messages.Notification {
@@ -132,10 +139,16 @@ func (d *runningStep) describeStep(c *model.Complaint) string {
 }
 
 // notifyReporter notifies the reporter of c, which is the current case or one that is merged into it. After an answer
-// she is asked, in her own words, whether the matter is done. The push quotes nothing, because others may see it.
+// she is asked, in her own words, whether the matter is done or, of a concern about a lift, whether she accepts the
+// answer. The push quotes nothing, because others may see it.
 func (d *runningStep) notifyReporter(c *model.Complaint, headline string) error {
 	if c.ResidentID == "" {
 		return nil
+	}
+	reopening := "没有办好的"
+	if c.LiftPlanID != "" {
+		headline = cmp.Or(concernHeadlines[d.act.Step], headline)
+		reopening = "不接受的"
 	}
 	n := newCaseNotification(c, "您反映的事"+headline, d.describeStep(c))
 	if d.act.Step == complaint.Answer {
@@ -144,7 +157,7 @@ func (d *runningStep) notifyReporter(c *model.Complaint, headline string) error 
 			return err
 		}
 		n.Asks = true
-		n.Text = subject + "，" + headline + "\n" + d.describeStep(c) + "请在7日内评价；没有办好的，15日内可以要求重办。"
+		n.Text = subject + "，" + headline + "\n" + d.describeStep(c) + "请在7日内评价；" + reopening + "，15日内可以要求重办。"
 	}
 	return messages.Send(d.tx, []string{c.ResidentID}, n, d.at)
 }

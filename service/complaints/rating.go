@@ -35,9 +35,18 @@ func (d *runningStep) awaitRatings() error {
 		"UPDATE complaint_joins SET rated_at = NULL WHERE complaint_id = ?", c.ID)
 }
 
-// ratingOf formats a resident's rating as Chinese text: resolved or not, and the stars if any were given.
-func ratingOf(stars int, resolved bool) string {
-	words := map[bool]string{true: "已解决", false: "未解决"}[resolved]
+// describeOutcome returns in Chinese whether a case is resolved or, of a concern about a lift, whether its answer is
+// accepted.
+func describeOutcome(c *model.Complaint, resolved bool) string {
+	if c.LiftPlanID != "" {
+		return map[bool]string{true: "接受答复", false: "不接受答复"}[resolved]
+	}
+	return map[bool]string{true: "已解决", false: "未解决"}[resolved]
+}
+
+// ratingOf formats a resident's rating of a case as Chinese text: its outcome, and the stars if any were given.
+func ratingOf(c *model.Complaint, stars int, resolved bool) string {
+	words := describeOutcome(c, resolved)
 	if stars == 0 {
 		return words
 	}

@@ -27,17 +27,21 @@ func (s *Service) WithdrawAnswer(ctx context.Context, caller model.Caller,
 		if !d.c.Status.HasAnswer() || answer == nil {
 			return d.refuseState()
 		}
-		if err := d.resumeCase(model.StepWithdrawAnswer, reason, history); err != nil {
-			return err
-		}
-		if err := d.strikeAnswer(answer, history); err != nil {
-			return err
-		}
-		if err := d.saveResumed(); err != nil || d.c.Status.IsAssigned() {
-			return err
-		}
-		return d.releaseDirectAnswer()
+		return d.withdrawAnswer(answer, reason, history)
 	})
+}
+
+func (d *runningStep) withdrawAnswer(answer *model.ComplaintStep, reason string, history []model.ComplaintStep) error {
+	if err := d.resumeCase(model.StepWithdrawAnswer, reason, history); err != nil {
+		return err
+	}
+	if err := d.strikeAnswer(answer, history); err != nil {
+		return err
+	}
+	if err := d.saveResumed(); err != nil || d.c.Status.IsAssigned() {
+		return err
+	}
+	return d.releaseDirectAnswer()
 }
 
 // strikeAnswer marks an answer as withdrawn and removes it from the statistics. It also hides the answer from the

@@ -290,7 +290,7 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 			s.drawPlain("本方案没有补偿。")
 			return
 		}
-		s.drawParagraph("补偿由各方协商确定，从所筹款项中支付，在施工前付清；领取补偿不影响以后按自始参加计算出资、加入使用。")
+		s.drawParagraph(compensationTerms)
 		s.drawParagraph(lapseWords)
 		s.end(closingBlock{offices: []string{"经办人", "见证（居民委员会）"}})
 	})

@@ -50,6 +50,13 @@ JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
 JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
 WHERE p.id IN @homes AND g.ending_id = '' AND g.lapsed_by = ''`,
 
+	"lift_compensations": `SELECT 'compensation' AS kind, g.id, l.estate_id, g.property_id, x.label, v.title, g.plan_id,
+g.answered_on AS day, g.at, g.resident_id, g.entered_by, g.amount, g.id AS paper_id, 1 AS needs_owner, 1 AS counts
+FROM lift_compensations g CROSS JOIN lift_plans l ON l.id = g.plan_id
+JOIN lift_plan_versions v ON v.plan_id = g.plan_id AND v.version = g.version
+JOIN lift_shares x ON x.plan_id = g.plan_id AND x.version = g.version AND x.property_id = g.property_id
+WHERE g.property_id IN @homes AND g.ending_id = ''`,
+
 	// A pledge that results from signing a lift agreement is not a separate act, so isOwnAct leaves it out. That also
 	// holds on a withdrawn plan, where invalidating the signature leaves the pledge unchanged. updated_at dates the act
 	// only if is_as_updated, because payments and checks also change it.

@@ -326,6 +326,9 @@ func (s *Service) reopenDoubts(r *endings.Run) error {
 	if err := s.Funds.Lifts.RestoreSignatures(r); err != nil {
 		return err
 	}
+	if err := s.Funds.Lifts.RestoreCompensations(r); err != nil {
+		return err
+	}
 	if err := s.Surveys.RestoreAnswers(r); err != nil {
 		return err
 	}

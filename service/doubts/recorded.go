@@ -7,8 +7,10 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/model/rule/vote"
+	"gongdi/service/lifts"
 	"gongdi/service/voting/motion"
 )
 
@@ -32,6 +34,8 @@ func (s *Service) readRecorded(db *gorm.DB, a *model.Act) (Recorded, error) {
 		return readPledge(db, a)
 	case model.ActTopUp:
 		return Recorded{What: "您家答应补交", Says: "一共出" + a.Amount.Words()}, nil
+	case model.ActCompensation:
+		return readCompensation(db, a)
 	default:
 		return readSignature(db, a)
 	}
@@ -68,6 +72,15 @@ func readSignature(db *gorm.DB, a *model.Act) (Recorded, error) {
 		r.Says = "出" + a.Amount.Words()
 	}
 	return r, nil
+}
+
+func readCompensation(db *gorm.DB, a *model.Act) (Recorded, error) {
+	const query = "SELECT * FROM lift_compensations WHERE id = ?"
+	row, err := store.One[model.LiftCompensation](db, "the answer on compensation "+a.ID, query, a.ID)
+	if err != nil {
+		return Recorded{}, err
+	}
+	return Recorded{What: "您家签的电梯补偿协议", Says: lifts.DescribeAnswer(row)}, nil
 }
 
 func readCandidate(db *gorm.DB, a *model.Act) (Recorded, error) {

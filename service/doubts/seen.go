@@ -41,7 +41,7 @@ AND (INSTR(m.contest, t.property_id) > 0 OR INSTR(m.questions, t.property_id) > 
 )
 
 // enteredTables holds the SQL fragments that find what staff entered in an owner's name: paper ballots, lift
-// signatures, pledges and extra payments (补交). It has one element for each table in actQueries.
+// signatures, papers on compensation, pledges and extra payments (补交). It has one element for each table in actQueries.
 var enteredTables = []enteredRows{{
 	from:  "roll_properties p CROSS JOIN ballots b ON b.motion_id = p.motion_id AND b.voter_id = p.voter_id",
 	where: "p.property_id = t.property_id AND " + isPaper,
@@ -56,6 +56,12 @@ AND g.property_id = x.property_id`,
 	where:     "x.property_id = t.property_id AND g.entered_by <> ''",
 	id:        "g.id",
 	isCurrent: "g.ending_id = '' AND g.lapsed_by = ''",
+	runs:      "EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.plan_id AND " + liftRuns + ")",
+}, {
+	from:      "lift_compensations g",
+	where:     "g.property_id = t.property_id AND g.entered_by <> ''",
+	id:        "g.id",
+	isCurrent: "g.ending_id = ''",
 	runs:      "EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.plan_id AND " + liftRuns + ")",
 }, {
 	from:      "pledges g",

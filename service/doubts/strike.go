@@ -18,8 +18,8 @@ var (
 )
 
 func (s *Service) newConsequence(apply func(*endings.Run) error) endings.Consequence {
-	return endings.Consequence{Tables: "doubts ballots disputes lift_signatures pledges top_ups survey_responses",
-		Apply: apply, Revert: s.reopenDoubts}
+	return endings.Consequence{Apply: apply, Revert: s.reopenDoubts,
+		Tables: "doubts ballots disputes lift_signatures lift_compensations pledges top_ups survey_responses"}
 }
 
 // strikeActs applies the ruling that the disputed ballot, candidacy, pledge, extra payment (补交) or lift signatures in d
@@ -38,6 +38,8 @@ func (s *Service) strikeActs(r *endings.Run, d *Doubt) error {
 		return s.Funds.StrikePledge(r, a.PledgeID)
 	case model.ActTopUp:
 		return s.Funds.StrikeTopUp(r, a)
+	case model.ActCompensation:
+		return s.Funds.Lifts.StrikeCompensations(r, d.ListActIDs())
 	default:
 		return s.Funds.Lifts.StrikeSignatures(r, d.ListActIDs())
 	}

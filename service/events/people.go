@@ -71,6 +71,7 @@ func (s *Services) bindingEndEvent() endings.Event {
 		PrepareRevert: duringVote(registry.WithDeparture(s.Bindings.PrepareEndRevert)),
 		Consequences: []endings.Consequence{
 			s.Registry.EndBindings(), registry.EndFormerOwnerVoting, s.Voting.Authority.EndGrants(), lifts.HideIntents,
+			s.Lifts.EndCompensationAnswers(),
 			registry.NotifyOwners("社区不再把另一个人算作您家的人，您不受影响\n%s。有疑问请联系社区。",
 				"社区又把另一个人算作您家的人了\n%s。有疑问请联系社区。"),
 			binding.PointOutRemaining, registry.AllowSMSAgain, funds.DescribeUnchangedPledges, collection.EndDeclines(),
@@ -97,7 +98,7 @@ func (s *Services) deathEvent() endings.Event {
 		Prepare: s.Registry.PrepareDeath, PrepareRevert: registry.WithDeparture(s.Registry.PrepareDeathRevert),
 		Consequences: []endings.Consequence{
 			registry.MarkDeceased, s.Registry.EndBindings(), registry.EndFormerOwnerVoting, s.Voting.Authority.EndGrants(),
-			lifts.HideIntents, s.Registry.FollowLateDeath(),
+			lifts.HideIntents, s.Lifts.EndCompensationAnswers(), s.Registry.FollowLateDeath(),
 			registry.NotifyOwners("社区登记了您家一位产权人去世，您仍然可以替家里投票\n%s。登记有误请联系社区。",
 				"社区撤回了您家产权人的去世登记\n%s。有疑问请联系社区。"),
 			collection.EndDeclines(), funds.EndDeclineNotes, s.Collections.HandOverAmounts(),
@@ -120,7 +121,7 @@ func (s *Services) saleEvent() endings.Event {
 		Consequences: []endings.Consequence{
 			s.Funds.KeepUnlistedPayers(),
 			funds.RememberSellers, s.Registry.NameSellers(), s.Registry.ReplaceOwners(),
-			s.Registry.EndBindings(), lifts.HideIntents,
+			s.Registry.EndBindings(), lifts.HideIntents, s.Lifts.EndCompensationAnswers(),
 			registry.NotifyOwners("名册上您家的共有人变了，您不用做什么\n%s。有疑问请联系社区。",
 				"名册上您家的共有人改回来了，您不用做什么\n%s。有疑问请联系社区。"),
 			voting.DescribeSale, s.Registry.FollowSaleRevert(), lifts.DescribeUnchangedSignatures,

@@ -41,7 +41,7 @@ var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolishe
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
 		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts
-		roll_answers questioned_owners`
+		roll_answers questioned_owners lift_compensations`
 	homeVotes = `grant_properties representations roll_reports survey_homes survey_responses survey_forms waiting_answers
 		survey_remarks replaced_responses`
 	homeMoney = "vouchers fund_raises maintenance_balances lift_signatures"

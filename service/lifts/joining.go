@@ -212,6 +212,9 @@ func (s *Service) followVersion(tx *gorm.DB, before *State, p *Plan) error {
 	if err := s.notifyUnit(tx, p, text+"方案："+p.As.Title); err != nil {
 		return err
 	}
+	if err := s.askCompensated(tx, before.Plan, p); err != nil {
+		return err
+	}
 	return s.finishSigning(tx, after, false)
 }
 

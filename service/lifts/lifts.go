@@ -14,6 +14,7 @@ import (
 	"gongdi/internal/vault"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/complaints"
 	"gongdi/service/evidence"
 	"gongdi/service/registry"
 	"gongdi/service/support/audit"
@@ -30,6 +31,7 @@ type Service struct {
 	Key   *evidence.Key
 	store.Clock
 	Corrections *corrections.Service
+	Complaints  *complaints.Service
 	// ObjectionsPass lets a lift project proceed despite unresolved written objections. If it is false, objections block
 	// the project until they are resolved.
 	ObjectionsPass bool
@@ -60,6 +62,8 @@ type Pledges interface {
 	// SettledBurden returns the total that the homes pay for a lift according to its current final settlement (结算), or nil
 	// if there is none.
 	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
+	// ReadPayouts returns how far the compensations of a lift plan have been paid out.
+	ReadPayouts(tx *gorm.DB, planID string) (Payouts, error)
 	// EverReceivedFor returns the amount received for a lift plan, without deducting refunds.
 	EverReceivedFor(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// StoreLapses stores which pledges have lapsed (失效) in the plan's current state, and returns how many newly lapsed.

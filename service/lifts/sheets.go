@@ -157,9 +157,15 @@ func readSheet(tx *gorm.DB, planID, sheetID string) ([]SheetLine, error) {
 }
 
 // FindSheet checks that a paper signature sheet belongs to a lift plan, and returns the sheet's id. The argument id may
-// identify either the sheet or one of the signatures on it.
+// identify the sheet, one of the signatures on it, or a home's 补偿协议.
 func (s *Service) FindSheet(ctx context.Context, planID, id string) (string, error) {
-	return findSheet(s.DB.Read(ctx), planID, id)
+	sheet, err := findSheet(s.DB.Read(ctx), planID, id)
+	if !errors.Is(err, fault.ErrNotFound) {
+		return sheet, err
+	}
+	_, err = store.One[model.LiftCompensation](s.DB.Read(ctx), "a paper on compensation",
+		"SELECT * FROM lift_compensations WHERE plan_id = ? AND id = ?", planID, id)
+	return id, err
 }
 
 func findSheet(tx *gorm.DB, planID, id string) (string, error) {

@@ -38,6 +38,10 @@ WHERE p.id IN @homes AND INSTR(c.fields, 'owners') > 0 ORDER BY c.at, c.id`,
 s.signed_on, s.at FROM properties p JOIN lift_signatures s ON s.property_id = p.id
 JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version
 WHERE p.id IN @homes AND s.entered_by <> '' ORDER BY s.at, s.id`, nil},
+	{"paper_compensations", `SELECT p.id AS home_id, c.at AS owned_at, p.label AS home, v.title AS plan, c.amount,
+c.accept, c.answered_on AS signed_on, c.at FROM properties p JOIN lift_compensations c ON c.property_id = p.id
+JOIN lift_plan_versions v ON v.plan_id = c.plan_id AND v.version = c.version
+WHERE p.id IN @homes AND c.entered_by <> '' ORDER BY c.at, c.id`, nil},
 	{"lift_hearings", `SELECT p.id AS home_id, h.at AS owned_at, p.label AS home, h.words, h.heard_on, h.at
 FROM properties p JOIN lift_hearings h ON h.property_id = p.id WHERE p.id IN @homes ORDER BY h.at, h.id`,
 		map[string]vault.Field{"words": "lift_hearing.words"}},

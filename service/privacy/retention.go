@@ -30,7 +30,7 @@ import (
 // This package erases nothing in them but the free-text note of a pledge.
 var records = []string{
 	"ballots", "scrutineers", "former_owners", // who voted, who scrutinised, who was entitled to vote
-	"lift_signatures", "top_ups",
+	"lift_signatures", "lift_compensations", "top_ups",
 	"objections", "disputes", "roll_reports", "doubts",
 	"seen_entries", // otherwise the home screen would ask again
 	"sms_refusals", // until the refusal is lifted
@@ -76,7 +76,7 @@ const (
 func hasNoRecords(resident string) string {
 	condition := "1 = 1"
 	for _, table := range []string{"ballots", "lift_signatures", "objections", "disputes", "roll_reports", "pledges",
-		"top_ups", "doubts"} {
+		"top_ups", "doubts", "lift_compensations"} {
 		condition += " AND " + resident + " NOT IN (SELECT resident_id FROM " + table + ")"
 	}
 	return condition

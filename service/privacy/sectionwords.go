@@ -19,6 +19,7 @@ var sectionHeads = []struct{ kind, name string }{
 	{"files", "照片和录音"}, {"messages", "消息"}, {"notices_read", "看过的公告"}, {"deliveries", "送达记录"},
 	{"privacy_acceptances", "同意过的告知"}, {"message_consents", "微信提醒"}, {"sessions", "登录的手机"},
 	{"paper_signatures", "纸上签的字"}, {"lift_hearings", "社区记下的电梯意见"}, {"lift_campaigns", "发起装电梯"},
+	{"lift_compensations", "对电梯补偿的回话"}, {"paper_compensations", "纸上签的补偿协议"},
 	{"committee_seats", "在小区担任的职务"}, {"representations", "当房主的代表"}, {"scrutineer_of", "当监票人"},
 	{"objection_steps", "意见的办理经过"}, {"content_checks", "留言的审核"}, {"anonymous_surveys", "参加的不记名调查"},
 	{"wrong_tries", "找家时没对上的"}, {"message_consent_entries", "微信提醒的记录"},

@@ -28,6 +28,9 @@ type LiftVariant struct {
 	earlySpent quantity.Fen
 }
 
+// HasGoneAhead reports whether construction or a confirmed settlement (结算) is recorded for the plan.
+func (v LiftVariant) HasGoneAhead() bool { return v.facts.HasGoneAhead }
+
 // LiftWay is one of a stairwell's lift plans, with its stage and next step (进展).
 type LiftWay struct {
 	PlanID, UnitID, EstateID string

@@ -3,6 +3,7 @@ package reporting
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"gongdi/internal/slicex"
 	"gongdi/model"
@@ -127,7 +128,7 @@ func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Toda
 	}
 	job := liftStepWork
 	for _, w := range ways {
-		if !w.IsTask() || !w.Next.IsFor(way.Role(caller.Role)) {
+		if !w.IsTask() || !w.Next.IsFor(way.Role(caller.Role)) || t.listsObjectionOf(&w) {
 			continue
 		}
 		if w.PaidWithoutWorks {
@@ -138,6 +139,15 @@ func (s *Service) addLiftSteps(ctx context.Context, caller model.Caller, t *Toda
 	}
 	t.addJob(job)
 	return nil
+}
+
+// listsObjectionOf reports whether a lift's next step is a formal objection that is already a task of its own. One that
+// could not be settled is none, so the lift's step stands for it.
+func (t *Today) listsObjectionOf(w *LiftWay) bool {
+	isOnNotice := func(at Waiting) bool { return at.NoticeID == w.Facts.Publicity.ObjectedNoticeID }
+	return w.Next.Code == "answer_objections" && slices.ContainsFunc(t.Jobs, func(j Job) bool {
+		return j.Code == "objections" && slices.ContainsFunc(j.Places, isOnNotice)
+	})
 }
 
 func (s *Service) addStep(job *Job, step *way.Step, at Waiting) {

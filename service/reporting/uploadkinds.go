@@ -68,7 +68,9 @@ WHERE m.estate_id = @estate`},
 	{"lift_signature", "05-加装电梯/签名", "加装电梯纸质签名扫描件", model.SignLifts,
 		`SELECT DISTINCT COALESCE(NULLIF(x.sheet_id, ''), x.id) AS owner,
 CASE WHEN x.sheet_id = '' THEN p.label ELSE CONCAT(l.unit_label, '签字表') END AS label
-FROM lift_signatures x JOIN properties p ON p.id = x.property_id` + ofLifts},
+FROM lift_signatures x JOIN properties p ON p.id = x.property_id` + ofLifts + `
+UNION SELECT x.id, CONCAT(p.label, '补偿协议') FROM lift_compensations x JOIN properties p ON p.id = x.property_id` +
+			ofLifts + " AND x.ending_id <> x.id"},
 	{"lift_step", "05-加装电梯/办理材料", "加装电梯办理材料", model.ReadLifts,
 		"SELECT CONCAT(x.plan_id, '/', x.step) AS owner, l.unit_label AS label FROM lift_steps x" + ofLifts},
 	{"top_up", "05-加装电梯/补交确认", "补交差额的签字", model.ReadFunds,

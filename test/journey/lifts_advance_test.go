@@ -63,7 +63,7 @@ func TestASettledLiftWithoutRecordedStepsStaysFinished(t *testing.T) {
 		l.wantPaidWithoutWorks("done", false)
 
 		id := l.raiseConcern(l.owners[5], "有噪声").Text("id")
-		l.wantNext("done", "answer_concerns", true)
+		l.wantNext("done", "answer_concerns", false)
 		l.answerConcern(id)
 		l.wantNext("done", "", false)
 	})

@@ -54,7 +54,7 @@ func TestAConcernDuringTheVoteIsAnsweredBeforeItEnds(t *testing.T) {
 		filed := l.raiseConcern(ground, "挡光")
 		id := filed.Text("id")
 		wantDueOn(t, filed, "2026-10-15")
-		l.wantNext("vote", "answer_concerns", true)
+		l.wantNext("vote", "answer_concerns", false)
 		l.wantConcern(id)
 		l.Get(l.clerk, staffAPI+"board/lifts").Has("答复业主对电梯的意见").Lacks("单元601", "挡光")
 		l.Get(l.clerk, l.at("/page")).Has(`"concerns":[{"case_id":"`+id+`","home":"1栋1单元601","text":"对装电梯有意见：挡光"`,

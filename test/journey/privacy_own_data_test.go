@@ -154,6 +154,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"begun_responses": "survey_drafts", "waiting_answers": "waiting_answers", "evidence_requests": "evidence_requests",
 		"doubts": "denials", "seen_entries": "entries_seen", "sms_refusals": "sms_refusals",
 		"replaced_responses": "replaced_responses",
+		"lift_compensations": "lift_compensations",
 	}
 	err := store.TakeSnapshot(t.Context(), h.DB, h.Now, func(snap *store.Snapshot) error {
 		tables, err := snap.Tables(t.Context())

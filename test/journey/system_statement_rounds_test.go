@@ -245,6 +245,11 @@ func (p *countedPhone) playLift() {
 /lift-plans/{id}/funds`, id)
 	p.send("GET /me/home (lift)", nil).Has(id)
 	p.Post(p.clerk, lifts+"/"+id+"/withdraw", object{"reason": "另选方案"}).Want(204)
+	variant = p.variant(object{"compensation_fen": 100_00,
+		"households": []object{{"property_id": home, "compensation_fen": 100_00}}})
+	id = p.Post(p.clerk, lifts, variant).Want(201).Text("id")
+	p.send("PUT /lift-plans/{id}/compensation/{property_id}", object{"accept": true}, id, home)
+	p.Post(p.clerk, lifts+"/"+id+"/withdraw", object{"reason": "另选方案"}).Want(204)
 }
 
 func (p *countedPhone) playAccount() {

@@ -121,6 +121,8 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 		Files     []string             `json:"file_ids,omitempty" maxItems:"20"`
 
 		CollectionID string `json:"collection_id,omitempty" maxLength:"64" doc:"the id of the collection that pays the expense; if omitted, the estate's money outside collections is used first, then that of its running collections"`
+
+		CompensatedID string `json:"compensated_id,omitempty" maxLength:"64" doc:"for a lift: the id of the home whose compensation the expense pays; such expenses cannot exceed the plan's sum for that home"`
 	}
 }) (*api.Body[voucherBody], error) {
 	b := in.Body
@@ -131,6 +133,7 @@ func (h *handlers) enterExpense(ctx context.Context, in *struct {
 	entry := funds.Entry{
 		Source: b.Source, Amount: b.Amount, OnDate: b.OnDate,
 		Reference: b.Reference, Note: b.Note, Payee: b.Payee, Files: b.Files, CollectionID: b.CollectionID,
+		CompensatedID: b.CompensatedID,
 	}
 	if in.DryRun {
 		return answerWithWarnings(h.Funds.PreviewExpense(ctx, api.Caller(ctx), p, entry))

@@ -26,6 +26,8 @@ type liftHomeBody struct {
 
 	YesNotedBy *api.StaffName `json:"pledge_noted_staff,omitempty" doc:"the member of staff who entered the agreement to pay in share_answer"`
 	NotedYesID string         `json:"noted_pledge_id,omitempty" doc:"the id of the pledge that staff entered as the home's agreement to pay, until the home has signed or paid or the plan has ended; withdrawing the pledge takes that answer back"`
+
+	Compensation *homeCompensationBody `json:"compensation,omitempty" doc:"the sum that the plan offers the home, with the home's answer"`
 }
 
 var answersOfStances = map[model.Stance]string{

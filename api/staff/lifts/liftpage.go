@@ -133,6 +133,9 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPat
 	if body.Homes, err = h.listHomesOfPlan(ctx, w); err != nil {
 		return nil, err
 	}
+	if err := h.addCompensations(ctx, own, body.Homes); err != nil {
+		return nil, err
+	}
 	body.Objections, err = h.listObjections(ctx, p.ID)
 	return api.Answer(body), err
 }

@@ -21,8 +21,7 @@ func (h *handlers) liftPapers(a *api.API) {
 	for _, sheet := range []struct {
 		path  string
 		print func(io.Writer, document.LiftPaper) error
-	}{{"agreement.pdf", document.WriteLiftAgreement}, {"compensation.pdf", document.LiftCompensation},
-		{"signatures.pdf", document.LiftSignatures}} {
+	}{{"agreement.pdf", document.WriteLiftAgreement}, {"signatures.pdf", document.LiftSignatures}} {
 		api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/"+sheet.path, tag,
 			"a lift plan's paper to print and sign, A4", model.ReadLifts)),
 			func(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.File, error) {

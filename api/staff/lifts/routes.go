@@ -14,4 +14,5 @@ func Register(a *api.API, s app.Services) {
 	h.registerLifts(a)
 	h.registerLiftPage(a)
 	h.registerWay(a)
+	h.registerCompensation(a)
 }

@@ -16,7 +16,7 @@ const mostRooms = 12
 // hasOwnJob lists the codes of some next steps (下一步) of a lift plan for which the staff's task list (今日待办) has a
 // dedicated kind of task. IsTask leaves these steps out, so that they are not listed twice.
 var hasOwnJob = []string{"check_withdrawal", "check_revision", "check_signatures", "check_account", "check_vouchers",
-	"check_settlement", "settle_again", "end_hold", way.CheckRecord, way.AnswerRecord}
+	"check_settlement", "settle_again", "end_hold", "answer_concerns", way.CheckRecord, way.AnswerRecord}
 
 // IsTask reports whether the lift's next step needs an entry in today's task list (今日待办). It is false if there is no
 // next step, or if the step is in hasOwnJob and so is listed as another kind of task. It is also false if staff can

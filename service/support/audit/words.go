@@ -72,6 +72,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"reveal": "查看", "reverse": "冲销", "revert": "退回导入", "review": "审核", "revise": "修改正文", "rewrite": "修改",
 	"routing": "派单设置", "run": "导出", "search": "查找", "set": "设置", "set_silence": "填写议事规则", "set_up": "登记自治组织",
 	"settle": "登记管理方式", "settle_conflict": "确认有效票", "settle_dispute": "办结争议", "sign": "登记签字",
+	"enter_compensation": "登记补偿协议", "take_back_compensation": "撤回登记的补偿协议",
 	"note_decline": "代记不出资", "take_back_decline": "撤回代记的不出资",
 	"skip_collection": "暂不筹资", "unskip_collection": "撤回暂不筹资",
 	"tick": "清单打勾", "untick": "清单取消打勾", "add_scans": "补传纸质票照片",

@@ -1,0 +1,52 @@
+package lifts
+
+import (
+	"gorm.io/gorm"
+
+	"gongdi/internal/store"
+	"gongdi/model"
+	"gongdi/service/support/messages"
+)
+
+const unbuiltPlansOfHome = `SELECT p.* FROM properties h CROSS JOIN lift_plans p ON p.unit_id = h.unit_id
+WHERE h.id = ? AND p.stage = 'open' AND NOT ` + WorksRecorded + " ORDER BY p.created_at, p.id"
+
+// NotifyNewOwner tells an owner who has just been verified of her stairwell's plans, which were announced before she
+// could hear of them. If a plan awaits her home's answer on its compensation, the message asks for that.
+func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
+	plans, err := store.All[model.LiftPlan](tx, "the lift plans of home "+b.PropertyID, unbuiltPlansOfHome, b.PropertyID)
+	if err != nil || len(plans) == 0 {
+		return err
+	}
+	for _, plan := range plans {
+		state, err := s.StateIn(tx, plan.ID, 0)
+		if err != nil {
+			return err
+		}
+		if state.HasEnded() {
+			continue
+		}
+		n, err := s.describePlanTo(tx, state.Plan, b.PropertyID)
+		if err != nil {
+			return err
+		}
+		if err := messages.Send(tx, []string{b.ResidentID}, n, s.Now()); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) describePlanTo(tx *gorm.DB, p *Plan, propertyID string) (messages.Notification, error) {
+	n := messages.Notification{Kind: "lift", AboutType: "lift_plan", AboutID: p.Plan.ID,
+		Text: "您家的单元有装电梯的方案，请看一看：" + p.As.Title}
+	c, err := s.FindCompensation(tx, p, propertyID)
+	if err != nil {
+		return n, err
+	}
+	isAwaited, err := AwaitsAnswer(tx, c)
+	if isAwaited {
+		n = newCompensationRequest(p, c)
+	}
+	return n, err
+}
