@@ -222,6 +222,8 @@ schemas:
     <<: *binding
     lift_plans: 本单元的电梯方案
     withdrawn_lift: 已撤回而本户钱款未结的方案；没有进行中的方案时，也含近 90 天撤回的
+    lift_wish_given: 本单元还没有方案，而本户已经说过想不想装
+    lift_deferred: 社区对本单元的电梯暂不办理
     came_for_runs: 已经核实，而且 came_for 所指的事项尚未结束
   ResidentUnreadMessage:
     kind: 消息的种类，以后可能增加

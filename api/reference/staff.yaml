@@ -547,7 +547,9 @@ staff_tasks:
   - name: 电梯方案
     description: 意愿摸底、分摊和修改
     operations:
-      - {id: get-staff-lift-campaigns, summary: 列出发起加装电梯的单元}
+      - {id: get-staff-lift-campaigns, summary: 列出想加装电梯的单元}
+      - {id: put-staff-units-unit_id-lift-intents-property_id, summary: 代记一户想不想装电梯，或者撤回}
+      - {id: put-staff-units-unit_id-lift-deferral, summary: 暂不办理一个单元的电梯，并告知原因}
       - {id: get-staff-units-unit_id-lift-intents, summary: 查看单元各户的加装意愿}
       - {id: get-staff-units-unit_id-missing-floors, summary: 列出缺楼层的房屋及按房号推测的楼层}
       - {id: get-staff-lift-plans, summary: 列出电梯方案}

@@ -68,6 +68,9 @@ type placedHome struct {
 
 	WithdrawnLift *withdrawnLift `json:"withdrawn_lift,omitempty" doc:"the stairwell's withdrawn plan for which the caller has money to pay or to get back; if there is no open plan, also one that was withdrawn in the last 90 days"`
 
+	HasLiftWish    bool `json:"lift_wish_given,omitempty" doc:"for an owner, if there is no open plan: true if the home has said whether it wants a lift"`
+	IsLiftDeferred bool `json:"lift_deferred,omitempty" doc:"for an owner: true if the community has deferred the stairwell's lift (暂不办理)"`
+
 	CameForRuns bool `json:"came_for_runs,omitempty" doc:"true if the binding is verified and the vote, survey or notice that came_for names is still current for the caller; for the QR code of a vote's list of participating homes (参与情况表), true if that vote is in results"`
 }
 
@@ -158,6 +161,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{plan.HasCollections, h.addCollections},
 		{plan.HasLiftPlans, h.addLiftPlans},
 		{plan.HasWithdrawnLifts, h.addWithdrawnLifts},
+		{plan.HasLiftWishes || plan.HasDeferredLifts, h.addLiftWishes},
 		{plan.HasHouseholdRequests, h.addHouseholdRequests},
 		{true, addTaskSteps},
 		{true, markRunningTargets},

@@ -29,7 +29,7 @@ func (h *handlers) registerLifts(a *api.API) {
 	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-intents", tag,
 		"the neighbours' intents as counts, once five have answered")), h.listLiftIntents)
 	api.HandleOn(a, h.inUnit(postRoute("/units/{unit_id}/lift-campaigns", tag,
-		"start a campaign for a lift in one's stairwell")), h.startCampaign)
+		"ask the neighbours for their wishes, and the community for a plan")), h.startCampaign)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}", tag, "a lift plan with every home's share")), h.showLift)
 	api.HandleOn(a, h.onLift(getRoute("/lift-plans/{id}/my-share", tag,
 		"what one's home pays under each lift plan, and how that is computed")), h.myShare)
@@ -79,6 +79,14 @@ type unitIntentsBody struct {
 	Counts   api.Maybe[liftbody.LiftCountsBody] `json:"counts" doc:"the answers counted by stance, willingness to pay and concern; null until the counts are shown"`
 	Mine     []liftbody.LiftIntentBody          `json:"mine" doc:"the intents (意愿摸底) of the caller's own homes, as far as the caller may read them"`
 	Campaign *time.Time                         `json:"campaign_started_at,omitempty"`
+
+	IsAsking bool          `json:"asking_neighbours" doc:"true if an owner has asked the neighbours, and neither a plan nor a deferral has followed"`
+	Deferral *liftDeferral `json:"deferral,omitempty" doc:"why the community drafts no plan for now (暂不办理); omitted after a new request or a plan"`
+}
+
+type liftDeferral struct {
+	Reason string    `json:"reason"`
+	At     time.Time `json:"at"`
 }
 
 func (h *handlers) listLiftIntents(ctx context.Context, ties []registry.BoundHome,
@@ -95,13 +103,20 @@ func (h *handlers) listLiftIntents(ctx context.Context, ties []registry.BoundHom
 		for _, t := range ties {
 			isOwnersWord := said.Relation == model.RelationOwner && t.Relation != model.RelationTenant
 			mayRead := isOwnersWord || t.Relation == model.RelationFamily || said.ResidentID == api.Caller(ctx).ID
-			if t.PropertyID == said.PropertyID && said.AuthorBound && mayRead {
+			isOfHousehold := said.AuthorBound || said.NotedBy != ""
+			if t.PropertyID == said.PropertyID && isOfHousehold && mayRead {
 				body.Mine = append(body.Mine, liftbody.LiftIntent(said))
 			}
 		}
 	}
-	if in.Campaign != nil {
-		body.Campaign = &in.Campaign.StartedAt
+	request, err := h.Lifts.RequestOf(ctx, path.UnitID)
+	if err != nil {
+		return nil, err
+	}
+	body.Campaign = request.AskedAt
+	body.IsAsking = request.IsAsking()
+	if request.IsDeferred() {
+		body.Deferral = &liftDeferral{Reason: request.DeferralReason, At: *request.DeferredAt}
 	}
 	return api.Answer(body), nil
 }
@@ -113,7 +128,7 @@ type UnitPath struct {
 
 func (h *handlers) startCampaign(ctx context.Context, home []registry.BoundHome,
 	in *UnitPath) (*api.Body[unitIntentsBody], error) {
-	if _, err := h.Lifts.Start(ctx, api.Caller(ctx), in.UnitID); err != nil {
+	if err := h.Lifts.Start(ctx, api.Caller(ctx), in.UnitID); err != nil {
 		return nil, err
 	}
 	return h.listLiftIntents(ctx, home, in)

@@ -494,6 +494,8 @@ var who = map[string]string{
 	"POST /api/v1/staff/lift-plans/{id}/sheets/{sheet_id}/confirm":                    "street community",
 	"POST /api/v1/staff/lift-plans/{id}/sheets/{sheet_id}/return":                     "street community",
 	"GET /api/v1/staff/units/{unit_id}/missing-floors":                                "street community",
+	"PUT /api/v1/staff/units/{unit_id}/lift-intents/{property_id}":                    "street community",
+	"PUT /api/v1/staff/units/{unit_id}/lift-deferral":                                 "street community",
 	"GET /api/v1/staff/lift-campaigns":                                                "street community",
 	"GET /api/v1/staff/units/{unit_id}/lift-intents":                                  "street community",
 	"GET /api/v1/staff/lift-presets":                                                  "street community",

@@ -19,6 +19,7 @@ var unversioned = map[string]string{
 	"/noted-declines":                          "typing by door: one tick, which never changes an owner's answer",
 
 	"/lift-plans/{id}/compensation/{property_id}": "typing by door: a dated paper, which replaces no later answer",
+	"/units/{unit_id}/lift-intents/{property_id}": "typing by door: a noted wish never changes an owner's answer",
 
 	"/checklists/{id}/{code}": "a checklist's tick",
 	"/password":               "needs the old password",

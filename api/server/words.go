@@ -451,7 +451,7 @@ func moneyWords() map[string]WordList {
 			{"vote_challenged", "表决结果待定"}, {"possible_duplicate", "可能重复"}, {"above_open", "比应出多"},
 			{"paid_without_works", "已付款，未登记开工"}}),
 		"lift_answer": listOf([]word[string]{{"willing", "愿意"}, {"conditional", "有条件"}, {"unwilling", "不愿意"},
-			{"neutral", "都可以"}, {"none", "没回答"}}),
+			{"neutral", "再想想"}, {"none", "没回答"}}),
 		"compensation_answer": listOf([]word[string]{{"accepted", "已接受"}, {"refused", "不接受"},
 			{"unanswered", "没答复"}}),
 		"area_review":    listOf([]word[string]{{"recompute", "按新面积重算"}, {"keep", "维持原金额"}}),
@@ -565,8 +565,11 @@ func worksWords() map[string]WordList {
 		}),
 		"share_mode":       sortWords(lifts.ModeWords),
 		"signature_status": listOf([]word[string]{{"signed", "已签字"}, {"unconfirmed", "待复核"}, {"taken_back", "已收回"}}),
-		"stance": listOf([]word[model.Stance]{
-			{model.StanceWant, "想装"}, {model.StanceNeutral, "都可以"}, {model.StanceAgainst, "不想装"},
+		"stance":           listOf(listStances()),
+		"noted_stance":     listOf(append(listStances(), word[model.Stance]{"none", "撤回代记"})),
+		"lift_request": listOf([]word[lifts.RequestStatus]{
+			{lifts.RequestWishing, "还在问各户"}, {lifts.RequestWaiting, "待起草方案"}, {lifts.RequestDeferred, "暂不办理"},
+			{lifts.RequestPlanned, "已有方案"}, {lifts.RequestWithdrawn, "方案已撤回"},
 		}),
 		"step_status": listOf([]word[string]{
 			{"waiting", "未开始"}, {"open", "办理中"}, {"under_way", "办理中"}, {"done", "已完成"},
@@ -677,4 +680,11 @@ func indicatorWords() WordList {
 		}
 	}
 	return sortWords(words)
+}
+
+func listStances() (words []word[model.Stance]) {
+	for _, stance := range []model.Stance{model.StanceWant, model.StanceNeutral, model.StanceAgainst} {
+		words = append(words, word[model.Stance]{stance, lifts.StanceWords[stance]})
+	}
+	return words
 }

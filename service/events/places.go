@@ -128,7 +128,7 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 		}, s.labelConsequences(), more),
 		Unaffected: map[string]string{
 			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,
-				"collection_homes noted_declines lift_intents lift_plans staff_buildings project_days"}, " "),
+				"collection_homes noted_declines lift_intents lift_plans lift_requests staff_buildings project_days"}, " "),
 			"a digest covers the label":         "lift_shares",
 			"a count of buildings, not a label": "projects",
 			"a case names no stairwell or room": "complaints",

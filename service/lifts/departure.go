@@ -15,8 +15,9 @@ import (
 const (
 	intentsAtHomes = "unit_id IN (SELECT unit_id FROM properties WHERE id IN ?) AND property_id IN ?"
 	hideIntents    = "UPDATE lift_intents SET ending_id = ? WHERE ending_id = '' AND " + intentsAtHomes +
-		" AND (? OR resident_id IN ?) AND NOT EXISTS (SELECT 1 FROM " + registry.ActiveBindings +
+		" AND noted_by = '' AND (? OR resident_id IN ?) AND NOT EXISTS (SELECT 1 FROM " + registry.ActiveBindings +
 		" b WHERE b.property_id = lift_intents.property_id AND b.resident_id = lift_intents.resident_id)"
+	hideNotes = "UPDATE lift_intents SET ending_id = ? WHERE ending_id = '' AND noted_by <> '' AND " + intentsAtHomes
 )
 
 // HideIntents runs when a sale or other departure from a home is recorded (变更登记). It removes the departed residents'
@@ -24,13 +25,21 @@ const (
 // bindings have ended.
 var HideIntents = endings.Consequence{
 	Tables: "lift_intents",
-	Apply:  registry.WithDeparture(hideUnbound),
+	Apply: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
+		if err := hideUnbound(r, d); err != nil || r.Kind == registry.KindBindingEnd {
+			return err
+		}
+		return hideNoted(r, d)
+	}),
 	Revert: registry.WithDeparture(func(r *endings.Run, d *registry.Departure) error {
 		var own []string
 		err := r.Tx.Raw("SELECT property_id FROM lift_intents WHERE ending_id = ? AND "+intentsAtHomes, r.ID, d.Homes,
 			d.Homes).Scan(&own).Error
 		if err == nil {
 			err = hideUnbound(r, d) // Hide the opinions of the buyer, whose purchase is being reverted.
+		}
+		if err == nil && r.Kind == registry.KindSale {
+			err = hideNoted(r, d)
 		}
 		if err != nil || len(own) == 0 {
 			return err
@@ -44,6 +53,23 @@ func hideUnbound(r *endings.Run, d *registry.Departure) error {
 	done := r.Tx.Exec(hideIntents, r.ID, d.Homes, d.Homes, r.Kind == registry.KindSale, d.Accounts, r.Now)
 	if done.RowsAffected > 0 {
 		r.Describe("%d 份电梯意愿不再计入，其他住户看不到，本户可以重新填写", done.RowsAffected)
+	}
+	return done.Error
+}
+
+// hideNoted hides the wishes that clerks have noted for homes whose owner has sold or died. Any owner's departure has
+// this effect, because a note does not say which owner spoke.
+func hideNoted(r *endings.Run, d *registry.Departure) error {
+	homes := d.Homes
+	if d.HadLeft {
+		homes = homes[1:]
+	}
+	if len(d.Owners) == 0 || len(homes) == 0 {
+		return nil
+	}
+	done := r.Tx.Exec(hideNotes, r.ID, homes, homes)
+	if done.RowsAffected > 0 {
+		r.Describe("社区代记的 %d 份电梯意愿不再计入，本户可以重新填写", done.RowsAffected)
 	}
 	return done.Error
 }

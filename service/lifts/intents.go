@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"time"
 
 	"gorm.io/gorm"
 
@@ -14,11 +13,10 @@ import (
 	"gongdi/internal/store"
 	"gongdi/model"
 	"gongdi/service/registry"
-	"gongdi/service/support/access"
 	"gongdi/service/support/messages"
 )
 
-// ErrOwnerHasAnswered means that a tenant or relative tried to replace the owner's answer.
+// ErrOwnerHasAnswered means that a tenant, a relative or a clerk tried to replace the owner's answer.
 var ErrOwnerHasAnswered = fault.New(fault.Conflict, "owner_has_answered", "产权人已经作答，不能再由其他人更改")
 
 // MinAnswersShown is the minimum number of households that must have answered before neighbours see the counts. With
@@ -40,14 +38,12 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 		return fault.InvalidField("body.plan_id", "不愿意出钱的，请写明是哪个方案")
 	}
 	in.UnitID, in.PropertyID, in.ResidentID, in.Relation, in.At = t.UnitID, t.PropertyID, caller.ID, t.Relation, s.Now()
-	var before model.LiftIntent
-	err := tx.Raw(s.DB.Locked("SELECT * FROM lift_intents WHERE unit_id = ? AND property_id = ?"), t.UnitID,
-		t.PropertyID).Take(&before).Error
-	if err != nil && !errors.Is(err, gorm.ErrRecordNotFound) {
-		return fmt.Errorf("read the intent of home %s: %w", t.PropertyID, err)
+	before, err := s.lockOwnersIntent(tx, t.UnitID, t.PropertyID)
+	if err != nil {
+		return err
 	}
 	declined := map[string]int{}
-	if before.Relation == model.RelationOwner && before.EndingID == "" {
+	if before != nil {
 		if t.Relation != model.RelationOwner && before.ResidentID != caller.ID {
 			return ErrOwnerHasAnswered
 		}
@@ -63,7 +59,35 @@ func (s *Service) StoreIntent(tx *gorm.DB, caller model.Caller, t *registry.Boun
 	if err := store.Upsert(tx, "keep the intent of home "+t.PropertyID, &in); err != nil {
 		return err
 	}
-	return messages.MarkAnswered(tx, caller.ID, "unit", t.UnitID)
+	if t.Relation != model.RelationOwner {
+		return nil
+	}
+	return s.stopAskingOwners(tx, t.UnitID, t.PropertyID)
+}
+
+// lockOwnersIntent locks a home's opinion on a lift. It returns the opinion if it counts as that of the present owners,
+// and otherwise nil.
+func (s *Service) lockOwnersIntent(tx *gorm.DB, unitID, propertyID string) (*model.LiftIntent, error) {
+	intent, err := store.First[model.LiftIntent](tx, "the intent of home "+propertyID,
+		s.DB.Locked("SELECT * FROM lift_intents WHERE unit_id = ? AND property_id = ?"), unitID, propertyID)
+	if intent == nil || intent.Relation != model.RelationOwner || intent.EndingID != "" {
+		return nil, err
+	}
+	return intent, nil
+}
+
+// stopAskingOwners marks the messages that asked a home's owners for its wish as answered.
+func (s *Service) stopAskingOwners(tx *gorm.DB, unitID, propertyID string) error {
+	owners, err := registry.OwnersOf(tx, []string{propertyID}, s.Now())
+	if err != nil {
+		return err
+	}
+	for _, owner := range owners {
+		if err := messages.MarkAnswered(tx, owner.ResidentID, "unit", unitID); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // ListDecliners returns the ids of the homes whose owner has declined to pay their share in a lift plan version. A
@@ -98,9 +122,7 @@ type Intents struct {
 	Stances  map[model.Stance]int
 	WillPay  map[model.WillPay]int
 	Concerns map[model.Concern]int
-	// Campaign is the stairwell's request for a lift (发起), or nil if none has been started.
-	Campaign *model.LiftCampaign
-	Said     []HomeIntent // the answer of each home whose owner answered
+	Said     []HomeIntent // the answer of each home whose owner answered, in person or through a clerk
 	Others   []HomeIntent // the answers of tenants and relatives, which are not counted
 }
 
@@ -149,82 +171,27 @@ func (s *Service) IntentsOf(ctx context.Context, unitID string) (*Intents, error
 			in.Concerns[c]++
 		}
 	}
-	in.Campaign, err = readCampaign(db, unitID)
-	return in, err
+	return in, nil
 }
 
 // Shown reports whether residents may see the counts of their stairwell's opinions on a lift (意愿摸底). They may once the
 // owners of at least MinAnswersShown homes have given an opinion.
 func (in *Intents) Shown() bool { return in.Answers >= MinAnswersShown }
 
-const campaignOfUnit = "SELECT * FROM lift_campaigns WHERE unit_id = ?"
-
-func readCampaign(tx *gorm.DB, unitID string) (*model.LiftCampaign, error) {
-	return store.First[model.LiftCampaign](tx, "the campaign of unit "+unitID, campaignOfUnit, unitID)
+// HomeWish says what a resident's home screen shows of a lift that has no plan.
+type HomeWish struct {
+	PropertyID string
+	IsGiven    bool // an owner has said whether the home wants a lift, or a clerk has noted it
+	IsDeferred bool // the community has deferred the stairwell (暂不办理)
 }
 
-// Start starts a stairwell's campaign for a lift (发起): its owners are asked for their opinions, and it appears in the
-// community's list. If a campaign already exists, Start returns it. Only an owner may call it.
-func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string) (*model.LiftCampaign, error) {
-	ties, err := s.ListBindings(ctx, caller, unitID)
-	if err != nil {
-		return nil, err
-	}
-	i := slices.IndexFunc(ties, func(t registry.BoundHome) bool { return t.Relation == model.RelationOwner })
-	if i < 0 {
-		return nil, ErrOwnersOnly
-	}
-	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*model.LiftCampaign, error) {
-		u, err := readUnit(tx, unitID)
-		if err != nil {
-			return nil, err
-		}
-		c := model.LiftCampaign{
-			ID: store.NewID(), UnitID: u.ID, EstateID: u.EstateID, AreaCode: u.AreaCode, ResidentID: caller.ID,
-			PropertyID: ties[i].PropertyID, StartedAt: s.Now(),
-		}
-		if err := store.CreateIfMissing(tx, "start a campaign in unit "+unitID, &c); err != nil {
-			return nil, err
-		}
-		if running, err := readCampaign(tx, unitID); err != nil || running.ID != c.ID {
-			return running, err
-		}
-		notification := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, Text: "邻居想装电梯，请说说您愿不愿意\n" +
-			u.Label +
-			"。只是先问一问，以后还可以改。", Asks: true, PushText: "邻居想装电梯，请说说您愿不愿意"}
-		return &c, s.notifyNeighbours(tx, ownersOfUnit, u.ID, notification)
-	})
-}
+const wishesOfHomes = `SELECT p.id AS property_id,
+EXISTS (SELECT 1 FROM lift_intents i WHERE i.unit_id = p.unit_id AND i.property_id = p.id
+AND ` + isOwnersIntent + `) AS is_given,
+EXISTS (SELECT 1 FROM lift_requests r WHERE r.unit_id = p.unit_id AND r.requested_at IS NULL
+AND r.deferral_reason <> '') AS is_deferred FROM properties p WHERE p.id IN ?`
 
-// Campaign is a stairwell's request for a lift (发起) as listed for staff, with its counts of homes, answers and plans.
-type Campaign struct {
-	ID        string    `json:"id"`
-	UnitID    string    `json:"unit_id"`
-	Unit      string    `json:"unit"`
-	StartedAt time.Time `json:"started_at"`
-	Homes     int64     `json:"homes"`
-	Answers   int64     `json:"answers"`
-	Want      int64     `json:"want"`
-	Plans     int64     `json:"plans"`
-}
-
-const campaignColumns = `c.id, c.unit_id, c.started_at, CONCAT(e.name, b.label, u.label) AS unit,
-(SELECT COUNT(*) FROM properties p WHERE p.unit_id = c.unit_id AND ` + registry.NotAccessory + `
-AND ` + registry.NotRetired + `) AS homes,
-(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `) AS answers,
-(SELECT COUNT(*) FROM ` + livingIntents + ` WHERE i.unit_id = c.unit_id AND ` + isOwnersIntent + `
-AND i.stance = 'want') AS want,
-(SELECT COUNT(*) FROM lift_plans l WHERE l.unit_id = c.unit_id AND l.stage = 'open') AS plans`
-
-const campaignsOfArea = `FROM lift_campaigns c JOIN units u ON u.id = c.unit_id
-JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = c.estate_id
-WHERE e.retired_at IS NULL AND c.area_code BETWEEN ?`
-
-// Campaigns returns one page of the requests for a lift that owners have started for their stairwells (发起) in the
-// caller's area, newest first, and their total number.
-func (s *Service) Campaigns(ctx context.Context, caller model.Caller, offset, limit int) ([]Campaign, int64, error) {
-	return store.Page[Campaign](s.DB.Read(ctx), store.List{
-		Of: "campaigns", Columns: campaignColumns, From: campaignsOfArea, Order: "c.started_at DESC, c.id DESC",
-		Args: []any{access.Area(caller.AreaCode)},
-	}, offset, limit)
+// ListHomeWishes returns, for each of some homes, whether it has given its wish and whether its stairwell is deferred.
+func (s *Service) ListHomeWishes(ctx context.Context, propertyIDs []string) ([]HomeWish, error) {
+	return store.All[HomeWish](s.DB.Read(ctx), "the wishes of some homes", wishesOfHomes, propertyIDs)
 }

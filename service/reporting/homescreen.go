@@ -29,7 +29,7 @@ type HomeScreen struct {
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
 	HasNotices, HasProjects, HasSchemes, HasCollections    bool
 	HasOutsideRecords, HasObjections, HasPostedNotices     bool
-	HasWithdrawnLifts                                      bool
+	HasWithdrawnLifts, HasLiftWishes, HasDeferredLifts     bool
 }
 
 // A probe is an EXISTS check of whether a home screen section may have content. Its condition may be wider than the
@@ -115,6 +115,8 @@ WHERE one.property_id IN ? AND one.document_index <> ''`, []any{homes}},
 			" WHERE property_id IN ? AND status = 'pending' AND relation <> 'owner'", []any{homes}},
 		{&h.HasLiftPlans, "lift_plans WHERE unit_id IN ? AND stage = 'open'", []any{h.Units}},
 		{&h.HasWithdrawnLifts, "lift_plans WHERE unit_id IN ? AND stage = 'withdrawn'", []any{h.Units}},
+		{&h.HasLiftWishes, "lift_intents WHERE unit_id IN ? AND property_id IN ?", []any{h.Units, homes}},
+		{&h.HasDeferredLifts, "lift_requests WHERE unit_id IN ? AND deferral_reason <> ''", []any{h.Units}},
 		{&h.HasSurveys, `survey_homes h CROSS JOIN surveys s ON s.id = h.survey_id
 WHERE h.property_id IN ? AND s.closes_at > ?`, []any{homes, s.Now()}},
 		{&h.HasRollChecks, "motions" + s.DB.ForceIndex("motions_estate") +

@@ -164,11 +164,6 @@ b.label AS building, COUNT(*) AS count `
 JOIN units u ON u.id = p.unit_id JOIN buildings b ON b.id = p.building_id JOIN estates e ON e.id = p.estate_id
 WHERE e.area_code BETWEEN @area AND x.channel = 'paper' AND x.confirmed_at IS NULL AND x.lapsed_by = ''
 AND x.entered_by <> @staff` + byStairwell
-	liftsAsked = inStairwell + `
-FROM lift_campaigns x JOIN units u ON u.id = x.unit_id JOIN buildings b ON b.id = u.building_id
-JOIN estates e ON e.id = x.estate_id
-WHERE e.area_code BETWEEN @area AND NOT EXISTS (SELECT 1 FROM lift_plans l
-WHERE l.unit_id = x.unit_id AND l.stage = 'open')` + byStairwell
 	liftsRevised = inStairwell + `
 FROM lift_revisions x JOIN lift_plans l ON l.id = x.plan_id JOIN units u ON u.id = l.unit_id
 JOIN buildings b ON b.id = u.building_id JOIN estates e ON e.id = l.estate_id
@@ -239,7 +234,6 @@ var workKinds = []workKind{
 	{"revisions", "公告修改待审核", "/notices", model.WriteNotices, revisionsWaiting},
 	{"data_requests", "个人信息更正申请待答复", "/data-requests?status=open", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "data_requests", "x.status = 'open'")},
-	{"lift_campaigns", "业主发起加装电梯，待编制方案", "/lift-campaigns", model.PlanLifts, liftsAsked},
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
 	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, liftSheets},
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
@@ -267,7 +261,7 @@ var (
 func JobWords() map[string]string {
 	words := map[string]string{}
 	for _, j := range []Job{doorWork, paperWork, conflictWork, contentWork, unservedWork, nextStepWork, liftStepWork,
-		doubtWork, zoneWork, matterWork} {
+		doubtWork, zoneWork, matterWork, liftRequestWork} {
 		words[j.Code] = j.Label
 	}
 	for _, j := range committeeWork {
@@ -366,6 +360,11 @@ func (s *Service) listJobs(ctx context.Context, caller model.Caller, values map[
 		}
 		jobs = append(jobs, job.sumPlaces())
 	}
+	requests, err := s.findLiftRequestJob(ctx, caller)
+	if err != nil {
+		return nil, err
+	}
+	jobs = append(jobs, requests)
 	ofCases, err := s.caseJobs(ctx, caller)
 	if err != nil {
 		return nil, err

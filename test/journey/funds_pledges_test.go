@@ -294,8 +294,8 @@ func TestACampaignReachesTheCommittee(t *testing.T) {
 			t.Error("there is a variant")
 		}
 		s.Post(s.clerk, lifts+"/"+variant+"/withdraw", map[string]any{"reason": "报价过期"}).Want(204)
-		if !waits() {
-			t.Error("the only variant was taken back, and nobody makes another")
+		if waits() {
+			t.Error("a withdrawn variant brings the request back")
 		}
 	})
 }

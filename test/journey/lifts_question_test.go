@@ -2,7 +2,6 @@ package journey
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	"gongdi/api/apitest"
@@ -188,7 +187,7 @@ func TestAHomeThatHasSignedOrPaidCannotSayNo(t *testing.T) {
 }
 
 func TestATenantsYesIsNotTheHomesAnswer(t *testing.T) {
-	eachPlannedLift(t, func(t *testing.T, l *liftAccount) {
+	eachPlannedLift(t, func(_ *testing.T, l *liftAccount) {
 		landlord := l.owners[0]
 		unit := "/api/v1/units/" + l.unit
 		for _, relation := range []string{"tenant", "family"} {
@@ -205,15 +204,9 @@ func TestATenantsYesIsNotTheHomesAnswer(t *testing.T) {
 			l.Get(landlord, "/api/v1/pledges").Want(200).Has(`"pledged_by":"某人"`)
 			l.Get(landlord, unit+"/lift-intents").Want(200).Has(`"mine":[]`)
 			l.wantOfficeAnswers(l.plan, "none")
-
-			l.Post(l.owners[1], unit+"/lift-campaigns", nil).Want(200)
-			if relation == "tenant" && strings.Contains(string(l.Get(token, "/api/v1/inbox").Raw), "邻居想装电梯") {
-				t.Error("the tenant is asked")
-			}
 		}
-		l.wantTold(0, "邻居想装电梯")
+		l.Get(l.clerk, staffAPI+"lift-campaigns").Want(200).Has(`"total":0`)
 		l.Get(l.clerk, staffAPI+"units/"+l.unit+"/lift-intents").Want(200).Has(`"answers":0`, `"items":[]`)
-		l.Get(l.clerk, staffAPI+"lift-campaigns").Want(200).Has(`"answers":0`, `"want":0`)
 		l.sayUnwilling(landlord, l.plan, 0, 1).Want(200).Has(`"stance":"neutral"`)
 		l.pledged(0, 0)
 	})

@@ -140,6 +140,8 @@ func (e *editing) editDrafts() {
 func (e *editing) editBelowDrafts() {
 	const estate = "东门新村"
 	w := e.stairwell("临江花园")
+	e.edit(e.clerk, "PUT units/"+w.unit+"/lift-deferral", e.headerOf("units/"+w.unit+"/lift-intents"),
+		object{"reason": "管线迁不了"})
 	plan := "lift-plans/" + e.Post(e.clerk, lifts, w.variant(object{"sharing": object{"mode": "equal"}})).Want(201).Text("id")
 	e.edit(e.clerk, "PUT "+plan+"/motion", e.headerOf(plan), object{"motion_id": w.draftLiftVote(nil)})
 	e.edit(e.clerk, "PUT "+plan+"/steps/scheme", e.headerOf(plan+"/page"), object{"begun_on": e.day(0)})

@@ -393,12 +393,13 @@ type LiftIntentBody struct {
 	MaxFen     *quantity.Fen   `json:"max_fen" nullable:"true"`
 	Concerns   []model.Concern `json:"concerns" enum:"@lift_concern"`
 	At         time.Time       `json:"at"`
+	IsNoted    bool            `json:"noted,omitempty" doc:"true if a clerk noted the answer for the home (代记)"`
 }
 
 // LiftIntent converts one household's opinion on a lift to its response body.
 func LiftIntent(s lifts.HomeIntent) LiftIntentBody {
 	return LiftIntentBody{
 		PropertyID: s.PropertyID, Label: s.Label, Floor: s.Floor, Stance: s.Stance, WillPay: s.WillPay,
-		MaxFen: s.MaxFen, Concerns: s.Concerns, At: s.At,
+		MaxFen: s.MaxFen, Concerns: s.Concerns, At: s.At, IsNoted: s.NotedBy != "",
 	}
 }

@@ -21,6 +21,8 @@ type liftHomeBody struct {
 	Share  *liftbody.LiftAnswerBody `json:"share_answer,omitempty" doc:"the owners' answer on paying their share, with any condition"`
 	Intent *liftbody.LiftIntentBody `json:"intent,omitempty" doc:"the owners' opinion on having a lift, whatever the plan"`
 
+	IntentNotedBy *api.StaffName `json:"intent_noted_staff,omitempty" doc:"the member of staff who noted intent for the home"`
+
 	NotedBy *api.StaffName `json:"decline_noted_staff,omitempty" doc:"the member of staff who recorded the refusal in share_answer"`
 	MayNote bool           `json:"may_note_decline,omitempty" doc:"true if staff can record a refusal or take one back: the plan has not ended, and the home has a share, has not signed or paid, and has no answer other than a refusal that staff recorded"`
 
@@ -42,6 +44,7 @@ func (h *handlers) listHomes(ctx context.Context, unitID string, intents *lifts.
 		for _, said := range intents.Said {
 			if said.PropertyID == door.PropertyID {
 				homes[i].Intent = new(liftbody.LiftIntent(said))
+				homes[i].IntentNotedBy = api.StaffOf(said.NotedBy)
 				homes[i].Answer = answersOfStances[said.Stance]
 			}
 		}

@@ -47,14 +47,16 @@ func (h *handlers) registerLifts(a *api.API) {
 	h.registerJoining(a)
 	api.Handle(a, h.onLift(staff.CreateRoute("/lift-plans/{id}/hearings", tag,
 		"record the hearing of an affected neighbour", model.PlanLifts)), h.hearLift)
-	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that ask for a lift, the newest first",
+	api.Handle(a, staff.GetRoute("/lift-campaigns", tag, "stairwells that want a lift, the newest first",
 		model.ReadLifts),
 		h.listCampaigns)
 	unit := func(ctx context.Context, caller model.Caller, param api.Params) (*lifts.Unit, error) {
 		return h.Lifts.UnitOf(ctx, caller, param("unit_id"))
 	}
 	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/lift-intents", tag,
-		"the intents of a stairwell's homes on a lift", model.ReadLifts), unit), h.listIntents)
+		"the intents of a stairwell's homes on a lift", model.ReadLifts), unit).Versioned(versions.LiftRequest),
+		h.listIntents)
+	h.registerWishes(a, tag)
 	api.HandleOn(a, api.On(staff.GetRoute("/units/{unit_id}/missing-floors", tag,
 		"homes without a floor, each with a proposal from its room number", model.ReadLifts), unit), h.listMissingFloors)
 	h.registerSheets(a)
@@ -259,6 +261,8 @@ type officeIntentsBody struct {
 	Counts   liftbody.LiftCountsBody   `json:"counts"`
 	Items    []liftbody.LiftIntentBody `json:"items"`
 	Campaign *time.Time                `json:"campaign_started_at,omitempty"`
+	Request  *lifts.Campaign           `json:"request" doc:"whether drafting a plan is a task, as in GET /staff/lift-campaigns"`
+	Deferrer *api.StaffName            `json:"deferred_staff,omitempty" doc:"the member of staff who last deferred the stairwell"`
 	Doors    []liftHomeBody            `json:"doors" doc:"every home of the stairwell, with its floor and whether it wants a lift, but without the amounts of any plan"`
 }
 
@@ -272,9 +276,11 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 	body := officeIntentsBody{EstateID: u.EstateID, UnitID: u.ID, Unit: u.Label, Homes: in.Homes, Answers: in.Answers,
 		Counts: liftbody.LiftCounts(in)}
 	body.Items = slicex.Map(in.Said, liftbody.LiftIntent)
-	if in.Campaign != nil {
-		body.Campaign = &in.Campaign.StartedAt
+	if body.Request, err = h.Lifts.CampaignOf(ctx, u.ID); err != nil {
+		return nil, err
 	}
+	body.Campaign = body.Request.AskedAt
+	body.Deferrer = api.StaffOf(body.Request.DeferredBy)
 	body.Doors, err = h.listHomes(ctx, u.ID, in)
 	return api.Answer(body), err
 }

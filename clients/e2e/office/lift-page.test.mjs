@@ -43,7 +43,7 @@ test('the page fits the screen in every stage, and no home stands on floor 0', a
   const wish = { stance: 'against', will_pay: 'unsure', concerns: ['daylight'] }
   await ask('PUT', `/units/${unit}/lift-intents/${homes[0].id}`, wish, owners[0].token)
   const { page, click, send } = await look(unit, 'wishes', { ladders: 0, mark: '？' })
-  assert.match(await readRow(page, /101/), /不愿意.*担心采光/s)
+  assert.match(await readRow(page, /101/), /不想装.*担心采光/s)
 
   const plan = await asClerk('POST', '/lift-plans', {
     unit_id: unit,

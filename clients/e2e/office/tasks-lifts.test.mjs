@@ -31,7 +31,7 @@ test('the intents of a stairwell are read before it has a variant', async () => 
   const intent = { stance: 'want', will_pay: 'yes', max_fen: 5_000_050, concerns: ['noise'] }
   await ask('PUT', `/units/${unit.id}/lift-intents/${home.id}`, intent, await bind(makePerson(), home.id))
   const { page } = await at('street', '/lifts/' + unit.id)
-  assert.match(await page.getByRole('row', { name: '301' }).innerText(), /愿意.*50,000\.50.*噪声/s)
+  assert.match(await page.getByRole('row', { name: '301' }).innerText(), /想装.*50,000\.50.*噪声/s)
 })
 
 test('own coefficients, a home that stays out, compensation, running costs and drawings are stored', async () => {

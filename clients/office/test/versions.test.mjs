@@ -15,6 +15,7 @@ const EXCEPTIONS = [
   'noted-declines',
   'password',
   'surveys/{id}/responses/{property_id}',
+  'units/{unit_id}/lift-intents/{property_id}',
 ]
 // The client itself sends a draft's version.
 const DRAFT = /^(motions|assemblies|notices|surveys|schemes|lift-plans|collections)\/\{id\}(\/files)?$/

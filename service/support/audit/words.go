@@ -74,6 +74,7 @@ var Verbs = map[string]string{ //nolint:gosec // words of actions, no passwords
 	"settle": "登记管理方式", "settle_conflict": "确认有效票", "settle_dispute": "办结争议", "sign": "登记签字",
 	"enter_compensation": "登记补偿协议", "take_back_compensation": "撤回登记的补偿协议",
 	"note_decline": "代记不出资", "take_back_decline": "撤回代记的不出资",
+	"note_wish": "代记电梯意愿", "take_back_wish": "撤回代记的电梯意愿", "defer_lift": "暂不办理",
 	"skip_collection": "暂不筹资", "unskip_collection": "撤回暂不筹资",
 	"tick": "清单打勾", "untick": "清单取消打勾", "add_scans": "补传纸质票照片",
 	"write_off": "核销没录入的票", "confirm_write_off": "确认核销", "withdraw_write_off": "撤回核销",

@@ -77,6 +77,10 @@ var (
 		part{table: "sms_refusals", where: "phone_index IN (SELECT phone_index FROM owners WHERE property_id = @id)"})
 )
 
+// LiftRequest is a stairwell's request for a lift plan, with its deferral. An empty row counts as none.
+var LiftRequest = newKind("lift request", "unit_id",
+	part{table: "lift_requests", key: "unit_id", where: "(requested_at IS NOT NULL OR deferred_at IS NOT NULL)"})
+
 // The records of money.
 var (
 	MaintenanceFund = newKind("maintenance fund", "id", part{table: "maintenance_balances", key: "property_id"})

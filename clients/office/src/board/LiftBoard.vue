@@ -23,8 +23,8 @@ const { data: board, failed, refresh } = useBoard('/api/v1/staff/board/lifts')
         <RouterLink v-if="may('lifts.plan')" class="button go" to="/lifts/new">新建方案</RouterLink>
       </BoardHead>
       <BoardTable :board="board" of="lifts">
-        <p v-if="may('lifts.plan')">暂无加装电梯的单元。导入名册以后，点“新建方案”为一个单元测算各户出资。</p>
-        <p v-else>暂无加装电梯的单元。街道或社区编制方案以后，列在这里。</p>
+        <p v-if="may('lifts.plan')">暂无加装电梯的方案。导入名册以后，点“新建方案”为一个单元测算各户出资。</p>
+        <p v-else>暂无加装电梯的方案。街道或社区编制方案以后，列在这里。</p>
       </BoardTable>
       <LiftRequests v-if="may('lifts.read')" />
     </template>

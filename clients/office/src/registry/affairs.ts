@@ -54,7 +54,7 @@ function caseRow(c: Page['cases'][number]): Affair {
 }
 
 function liftRow(l: Page['lifts'][number]): Affair {
-  const planning = l.plans ? (l.stage_name ?? '') : '业主已发起，待编制方案'
+  const planning = l.request ? `${l.want ?? 0} 户想装，${CODES.lift_request[l.request]}` : (l.stage_name ?? '')
   const state = l.next ? '下一步：' + l.next.title : planning
   return { link: '/lifts/' + l.unit_id, tag: '电梯', name: l.unit, state }
 }

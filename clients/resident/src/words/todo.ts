@@ -34,6 +34,16 @@ function listWithdrawnLift({ withdrawn_lift: plan, lift_plans: open, property_id
   return [{ key: plan.id, head, line: where + (sayReason(plan.reason) || '看看详情'), page: 'lift/steps', params: { id: plan.id, home } }]
 }
 
+/** findWishWay leads an owner to a stairwell without a plan. It asks only for the wish of a home that has given none. */
+function findWishWay(owned: Home[], where: string): Way {
+  const unasked = owned.find((h) => !h.lift_wish_given)
+  const { unit_id: id, property_id: home, lift_deferred: isDeferred } = unasked ?? owned[0]
+  const way = { key: id, page: 'lift/wish', params: { id, home } }
+  if (isDeferred) return { ...way, head: '装电梯暂不办理', line: where + '看看社区说的原因' }
+  if (unasked) return { ...way, head: '想装电梯吗？', line: where + '说说您家的想法' }
+  return { ...way, head: '我们单元的电梯', line: where + '您家的想法记下了' }
+}
+
 /** listLiftWays leads, for each stairwell, to its open or just withdrawn lift, or else an owner to the question. */
 export function listLiftWays(all: Home[]): Way[] {
   const homes = all.filter((h) => h.lift_plans.length || h.withdrawn_lift || h.relation === 'owner')
@@ -44,7 +54,9 @@ export function listLiftWays(all: Home[]): Way[] {
     const way = { key: h.unit_id, params: { id: plan?.id ?? h.unit_id, home: h.property_id } }
     const withdrawn = listWithdrawnLift(h, where)
     if (plan) return [{ ...way, head: '我们单元的电梯', line: where + (sayAdvance(plan) || '办到哪一步了'), page: 'lift/steps' }, ...withdrawn]
-    return withdrawn.length ? withdrawn : [{ ...way, head: '想装电梯吗？', line: where + '说说您家的想法', page: 'lift/wish' }]
+    const owned = all.filter((o) => o.unit_id === h.unit_id && o.relation === 'owner')
+    const leadsToWish = !withdrawn.length || owned.some((o) => o.lift_deferred)
+    return leadsToWish ? [findWishWay(owned, where), ...withdrawn] : withdrawn
   })
 }
 

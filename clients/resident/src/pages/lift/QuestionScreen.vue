@@ -7,7 +7,8 @@ import type { useWrite } from '../../use/write'
 defineProps<{
   who: string
   aloud: string[]
-  question: string
+  question?: string // above the answers, unless the page itself asks it
+  note?: string // what the answers do not mean
   answers: Record<string, string> // labels by value
   write: UnwrapNestedRefs<ReturnType<typeof useWrite>>
 }>()
@@ -15,12 +16,13 @@ defineEmits<{ answer: [string] }>()
 defineOptions({ options: { virtualHost: true } })
 </script>
 <template>
-  <Screen title="加装电梯" :who="who" :aloud="[...aloud, question, ...Object.values(answers)]">
+  <Screen title="加装电梯" :who="who" :aloud="[...aloud, note ?? '', question ?? '', ...Object.values(answers)]">
     <slot />
     <template #foot>
       <view v-if="write.slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="write.refused" class="say now">{{ write.refused }}</view>
-      <view class="sub lift-question">{{ question }}</view>
+      <view v-else-if="note" class="say">{{ note }}</view>
+      <view v-if="question" class="sub lift-question">{{ question }}</view>
       <view class="answer-row">
         <button
           v-for="(label, value) in answers"
