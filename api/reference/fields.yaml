@@ -301,6 +301,8 @@ schemas:
     top_up: 是结算后的补缴
     wants_housing_fund: 认缴时选了公积金
     read_only: 我是家属，只能查看
+    share_fen: 垫付补贴的住户最后实出的金额，分
+    back_fen: 垫付的补贴，到账后退回，分；结算后没有
   ResidentPaymentBody: *bill
   PurposeBody:
     id: 电梯方案或小区的编号
@@ -616,6 +618,9 @@ schemas:
     amount_fen: 金额，分；出力、出物写了 note 的可以为 0，表示不折价
   SourceBody: {}
   PledgeBody:
+    lapse_reason: 失效的原因，给居民看的话
+    share_fen: 垫付补贴的住户最后实出的金额，分
+    back_fen: 垫付的补贴，到账后退回，分；结算后没有
     owed_fen: 尚待缴纳的金额中，本户已同意、现在应缴的部分，分
     not_asked_because: 暂不催缴的原因
     status: pledged 已认缴，confirmed 已确认，part_received 部分到账，received 已到账，refunded 已退款，withdrawn 已撤回，lapsed 已失效

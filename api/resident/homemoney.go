@@ -94,12 +94,10 @@ func (s *nextStep) offerRefund(p *funds.PledgeView) {
 	s.Amount = claim
 	cause := "电梯的钱"
 	switch st := p.Standing; {
-	case st.Because == funds.LapseWithdrawn:
-		cause = "电梯方案撤回了，"
+	case st.Because != "":
+		cause = funds.LapseReasons[st.Because] + "，"
 	case st.Refund.IsOverpayment:
 		cause = "电梯的钱交多了，"
-	case st.Because != "":
-		cause = "答应的电梯钱作废了，"
 	}
 	s.Title = cause + "该退给您家" + claim.Words()
 	switch {

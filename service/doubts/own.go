@@ -53,7 +53,8 @@ func (s *Service) ListUnseen(ctx context.Context, residentID string) ([]OwnEntry
 	if err != nil || len(unseen.keys) == 0 {
 		return nil, err
 	}
-	return s.showOwn(s.DB.Read(ctx), residentID, unseen, unseen.has)
+	entries, err := s.showOwn(s.DB.Read(ctx), residentID, unseen, unseen.has)
+	return slices.DeleteFunc(entries, func(e OwnEntry) bool { return !e.Unseen }), err
 }
 
 // ListDenied returns the acts, such as paper ballots, that staff entered in a resident's name and that an owner then
@@ -78,7 +79,10 @@ func (s *Service) showOwn(db *gorm.DB, residentID string, unseen unseenSet,
 	own = slices.DeleteFunc(own, func(d *Doubt) bool { return !isWanted(d) })
 	shown := make([]OwnEntry, len(own))
 	for i, d := range own {
-		shown[i] = OwnEntry{PledgeID: d.Latest().PledgeID, EnteredAt: d.Latest().At, Unseen: unseen.has(d)}
+		shown[i] = OwnEntry{PledgeID: d.Latest().PledgeID, EnteredAt: d.Latest().At}
+		if shown[i].Unseen, err = s.isToCheck(db, unseen, d); err != nil {
+			return nil, err
+		}
 		if shown[i].EnteredAct, err = s.newEntry(db, d, d.listShownPapers(true)); err != nil {
 			return nil, err
 		}

@@ -55,7 +55,7 @@ AND EXISTS (SELECT 1 FROM motions m WHERE m.id = p.motion_id AND m.stage <> 'can
 AND g.property_id = x.property_id`,
 	where:     "x.property_id = t.property_id AND g.entered_by <> ''",
 	id:        "g.id",
-	isCurrent: "g.ending_id = '' AND g.lapsed_by = ''",
+	isCurrent: "g.ending_id = '' AND g.lapsed_by = '' AND NOT " + isWithdrawn("g.plan_id"),
 	runs:      "EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.plan_id AND " + liftRuns + ")",
 }, {
 	from:      "lift_compensations g",
@@ -68,7 +68,7 @@ AND g.property_id = x.property_id`,
 	where:     "g.property_id = t.property_id AND +g.resident_id = '' AND g.created_by <> '' AND " + isOwnAct,
 	id:        "g.id",
 	amount:    pledgedSum,
-	isCurrent: "g.stage <> 'withdrawn' AND g.lapsed_by = ''",
+	isCurrent: "g.stage <> 'withdrawn' AND g.lapsed_by = '' AND NOT " + isWithdrawn("g.purpose_id"),
 	runs: "g.purpose_type = 'estate' AND " + paidOnPledge + " < " + pledgedSum +
 		" OR EXISTS (SELECT 1 FROM lift_plans l WHERE l.id = g.purpose_id AND " + liftRuns + ")",
 }, {

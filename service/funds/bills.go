@@ -86,3 +86,25 @@ func (h *household) nameOtherAuthor(residentID string, p *model.Pledge) string {
 	}
 	return author.Masked
 }
+
+// findAdvance returns the part of a lift pledge that advances the subsidy (垫付). It is 0 unless the pledge stands and is
+// for exactly what the plan bills the home. state is nil for a pledge to an estate.
+func (p *PledgeView) findAdvance(state *planState) quantity.Fen {
+	if state == nil || p.IsGift() || p.Standing.Ended {
+		return 0
+	}
+	own := state.Plan.Share(p.PropertyID)
+	if own == nil || own.Bill() != sumParts(p.Parts) {
+		return 0
+	}
+	return own.Advance
+}
+
+// ShowAdvance returns what a home bears of its lift pledge in the end, and what comes back to it when the subsidy
+// arrives. Both are 0 if the home advances nothing, or if a settlement (结算) has replaced the plan's amounts.
+func (p *PledgeView) ShowAdvance() (share, back quantity.Fen) {
+	if p.Advance == 0 || p.Standing.Line() != nil || p.Standing.Pledged != sumParts(p.Parts) {
+		return 0, 0
+	}
+	return p.Standing.Pledged - p.Advance, p.Advance
+}

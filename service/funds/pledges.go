@@ -56,6 +56,7 @@ type PledgeView struct {
 	signed          bool        // the pledge is a lift share that the home has signed for
 
 	CollectionTitle string
+	Advance         quantity.Fen // the part of a lift share that comes back when the subsidy arrives
 
 	Arriving      quantity.Fen // the sum of the receipts that await their second check
 	arrivingMoney quantity.Fen // Arriving without goods and labour

@@ -45,6 +45,17 @@ const (
 	LapseOwnerLeft Lapse = "owner_left" // the pledge's author sold the home or died before the home signed
 )
 
+// LapseReasons tells a resident why a pledge to a lift has lapsed. Each text begins a sentence.
+var LapseReasons = map[Lapse]string{
+	LapseMotion:    "装电梯的投票没通过或不算数了",
+	LapseChanged:   "电梯方案改了",
+	LapseWithdrawn: "电梯方案撤回了",
+	LapseShare:     "要出的钱超过了您家说的数",
+	LapseHomes:     "一起出钱的不到您家说的户数",
+	LapseVariant:   "本单元定了另一个电梯方案",
+	LapseOwnerLeft: "签字以前房主变了",
+}
+
 // PledgeState is the computed status of a pledge, with the amounts received and refunded.
 type PledgeState struct {
 	Status    Status
@@ -378,6 +389,7 @@ func (s *Service) computeOwnStates(tx *gorm.DB, rows []model.Pledge,
 		p := PledgeView{Pledge: *r, Parts: parts[r.ID],
 			Standing: computePledgeState(r, parts[r.ID], states[r.PurposeID], got[r.ID]),
 			PayTo:    accounts[r.PurposeID], signed: states[r.PurposeID].binds(r)}
+		p.Advance = p.findAdvance(states[r.PurposeID])
 		p.Arriving = got[r.ID].arriving
 		p.arrivingMoney = p.Arriving - got[r.ID].arrivingInKind
 		if p.ContributorName, err = s.Vault.Decrypt(PledgeName, r.Name); err != nil {

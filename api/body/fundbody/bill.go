@@ -25,6 +25,20 @@ type BillBody struct {
 	IsTopUp          bool `json:"top_up,omitempty" doc:"true if the bill is for the balance of a settlement (结算)"`
 	WantsHousingFund bool `json:"wants_housing_fund,omitempty" doc:"true if the pledge names the housing fund (公积金) as a source"`
 	IsReadOnly       bool `json:"read_only,omitempty" doc:"true if the caller is a relative of the owner who owes the payment"`
+
+	AdvanceBody
+}
+
+// AdvanceBody divides the pledge of a home that advances a lift's subsidy. It is empty for any other pledge, and once
+// the lift is settled (结算).
+type AdvanceBody struct {
+	Share quantity.Fen `json:"share_fen,omitempty" example:"3823500" doc:"with back_fen: the part of the pledge that the home bears in the end"`
+	Back  quantity.Fen `json:"back_fen,omitempty" example:"1960800" doc:"the part of the pledge that advances the lift's subsidy, and comes back when it arrives; omitted once the lift is settled"`
+}
+
+func newAdvanceBody(p *funds.PledgeView) AdvanceBody {
+	share, back := p.ShowAdvance()
+	return AdvanceBody{Share: share, Back: back}
 }
 
 // NewBillBody returns the bill for a pledge (认缴) as a resident sees it: how much to pay, into which account and by
@@ -38,7 +52,7 @@ func NewBillBody(p *funds.PledgeView) *BillBody {
 		PledgeID: p.ID, Purpose: PurposeBody{Type: p.PurposeType, ID: p.PurposeID}, PropertyID: p.PropertyID,
 		Label: p.Label, State: state, ToCome: p.MoneyToAsk(), Arriving: p.Arriving, PayTo: AccountOf(p.PayTo),
 		RemitCode: funds.RemitCode(p.ID), SaidPaidOn: p.SaidPaidOn, IsTopUp: p.Standing.Settled != nil,
-		IsReadOnly: p.IsReadByRelative(),
+		IsReadOnly: p.IsReadByRelative(), AdvanceBody: newAdvanceBody(p),
 	}
 	if !bill.IsTopUp { // The due date of the shares does not apply to a settlement's top-up.
 		bill.PayBy = p.DueOn

@@ -46,6 +46,9 @@ type OnlyIfBody struct {
 type PledgeBody struct {
 	PledgeFacts
 	Own *funds.OwnView `json:"own,omitempty" doc:"in a resident's list of pledges: how the pledge relates to the caller"`
+
+	LapseReason string `json:"lapse_reason,omitempty" example:"电梯方案撤回了" doc:"lapsed_because in everyday Chinese"`
+	AdvanceBody
 }
 
 // StaffPledgeBody is a pledge as staff see it.
@@ -131,7 +134,8 @@ type PartBody struct {
 
 // Pledge converts a pledge to its response body for a resident.
 func Pledge(p funds.PledgeView) PledgeBody {
-	return PledgeBody{PledgeFacts: newPledgeFacts(p), Own: p.Own}
+	return PledgeBody{PledgeFacts: newPledgeFacts(p), Own: p.Own, AdvanceBody: newAdvanceBody(&p),
+		LapseReason: funds.LapseReasons[p.Standing.Because]}
 }
 
 // StaffPledge converts a pledge to its response body for staff.
