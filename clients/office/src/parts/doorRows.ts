@@ -38,19 +38,40 @@ function splitByRoom<Home extends Door>(homes: Home[]): Home[][] {
   return rows
 }
 
-/** Arranges the homes of each stairwell in rows, the top floor first. All get the same rows, so that they stand level. */
+const hasFloor = (home: Door): boolean => typeof home.floor === 'number'
+
+/** Adds empty rows on top, up to the given number of rows. */
+function padRows<Home>(rows: DoorRow<Home>[], count: number): DoorRow<Home>[] {
+  const empty = Array.from({ length: Math.max(count - rows.length, 0) }, () => ({ floor: null, homes: [] }))
+  return [...empty, ...rows]
+}
+
+/** Returns a stairwell's rows from the first floor up, and the rows below: basements, then doors of no known floor. */
+function arrangeStairwell<Home extends Door>(homes: Home[], floors: number[]) {
+  const listLoose = (loose: Home[]): DoorRow<Home>[] => splitByRoom(loose).map((row) => ({ floor: null, homes: row }))
+  if (!homes.some(hasFloor)) return { above: listLoose(homes), basements: [], loose: [] }
+  const levelOf = (home: Home): number => home.floor ?? (leadingNumber(home.room) || NaN)
+  const listFloors = (some: number[]): DoorRow<Home>[] =>
+    some.map((floor) => ({ floor, homes: homes.filter((home) => levelOf(home) === floor) }))
+  return {
+    above: listFloors(floors.filter((floor) => floor > 0)),
+    basements: listFloors(floors.filter((floor) => floor <= 0)),
+    loose: listLoose(homes.filter((home) => !floors.includes(levelOf(home)))),
+  }
+}
+
+/**
+ * Arranges the homes of each stairwell in rows, the top floor first. All stand level, also where the registry has
+ * the floors of only some stairwells or homes.
+ */
 export function arrangeDoors<Home extends Door>(stairwells: Home[][]): DoorRow<Home>[][] {
   const floors = [...new Set(stairwells.flat().flatMap((home) => home.floor ?? []))].sort(descending)
-  const loose = stairwells.map((homes) => splitByRoom(homes.filter((home) => typeof home.floor !== 'number')))
-  const looseRows = Math.max(0, ...loose.map((rows) => rows.length))
-  return stairwells.map((homes, i) => {
-    const rows = loose[i]!
-    while (rows.length < looseRows) rows.unshift([])
-    return [
-      ...floors.map((floor) => ({ floor, homes: homes.filter((home) => home.floor === floor) })),
-      ...rows.map((row) => ({ floor: null, homes: row })),
-    ]
-  })
+  const arranged = stairwells.map((homes) => arrangeStairwell(homes, floors))
+  return arranged.map((stairwell) =>
+    (['above', 'basements', 'loose'] as const).flatMap((part) =>
+      padRows<Home>(stairwell[part], Math.max(...arranged.map((each) => each[part].length))),
+    ),
+  )
 }
 
 /** Lists the doors of a vote's stairwell, each with its floor and its room: 502 of 1栋1单元502. */
