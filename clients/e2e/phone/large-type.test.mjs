@@ -29,7 +29,7 @@ async function openLiftBallot(t) {
   const p = await phone(t, owner.openid, { size: { width: 360, height: 568 }, isMobile: true })
   await p.page.addInitScript(() => delete window.speechSynthesis) // as in Android's web view
   await p.go('door/index?scene=m:' + vote.id)
-  await p.sees(/您家出[\d,.]+元/)
+  await p.sees(/您家出\s*[\d,.]+元/)
   await p.page.evaluate(setWechatType, { percent: 140, android: true })
   return p
 }

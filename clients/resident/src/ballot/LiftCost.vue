@@ -1,17 +1,15 @@
 <script setup lang="ts">
-// The lift plan below a ballot's question. A home that pays reads its share first, any other where the lift stands.
-import { sayLiftPlan, sayLiftShare, type BallotLift } from './lifts'
+// The lift plan below a ballot's question: the home's share or compensation, the cost and the site.
+import { listLiftTerms, OUTDATED, type BallotLift } from './lifts'
 import LiftSite from './LiftSite.vue'
+import TermTable from './TermTable.vue'
 
 defineProps<{ lift: BallotLift }>()
 </script>
 <template>
   <view>
-    <LiftSite v-if="!lift.share_fen" :plan-id="lift.plan_id" :site="lift" :drawings="lift.drawing_ids" />
-    <view class="lead plain">
-      <view class="strong">{{ sayLiftShare(lift) }}</view>
-      <view>{{ sayLiftPlan(lift) }}</view>
-    </view>
-    <LiftSite v-if="lift.share_fen" :plan-id="lift.plan_id" :site="lift" :drawings="lift.drawing_ids" />
+    <view v-if="lift.outdated" class="paper warning">{{ OUTDATED }}</view>
+    <TermTable :terms="listLiftTerms(lift)" />
+    <LiftSite :plan-id="lift.plan_id" :drawings="lift.drawing_ids" />
   </view>
 </template>

@@ -9,10 +9,11 @@ import { isSecondTap } from '../platform/taps'
 import { choices, type Motion } from '../words/motion'
 import { phrases } from '../words/plain'
 import LiftCost from './LiftCost.vue'
-import { sayLifts, type BallotLift } from './lifts'
+import { describeLiftOption, sayLifts, type BallotLift } from './lifts'
 import LiftSite from './LiftSite.vue'
 import { hasOptions, isElection, nameOption, sayOption, sayRule, tickOption } from './marks'
 import type { Mark, Option, Question } from './marks'
+import { sayTerms } from './terms'
 
 const props = defineProps<{
   title: string
@@ -39,12 +40,16 @@ const answers = computed(() =>
   listed.value ? [{ choice: 'oppose', label: '都不同意', note: '' }, ...choices.slice(-1)] : choices,
 )
 const liftsOf = (option?: string) => props.lifts.filter((l) => l.motion_id === props.question.id && l.option === option)
-const describe = (option: Option) => (!option.withdrawn && sayLifts(liftsOf(option.code))) || sayOption(option)
+function describe(option: Option): ReturnType<typeof describeLiftOption> {
+  if (option.code === tooMany.value) return { note: `满${props.question.seats}人了，没勾上` }
+  const [lift] = option.withdrawn ? [] : liftsOf(option.code)
+  return lift ? describeLiftOption(lift) : { note: sayOption(option) }
+}
 const options = computed(() =>
   (props.question.options ?? []).map((option) => ({
     ...option,
     name: nameOption(props.question, option),
-    note: option.code === tooMany.value ? `满${props.question.seats}人了，没勾上` : describe(option),
+    ...describe(option),
   })),
 )
 const drawnOptions = computed(() => options.value.flatMap((o) => (o.withdrawn ? [] : liftsOf(o.code))))
@@ -61,7 +66,7 @@ const aloud = computed(() => [
   props.question.question,
   sayLifts(liftsOf()),
   props.question.summary,
-  ...options.value.flatMap((option) => [option.name, option.note]),
+  ...options.value.flatMap((option) => [option.name, ...sayTerms(option.figure ? [option.figure] : []), option.note]),
   ...answers.value.map((answer) => answer.label),
   button.value,
 ])
@@ -104,7 +109,12 @@ const showText = () => go('text/index', { motion: props.voteId, question: props.
             :many="elects"
             :on="ticked.includes(option.code)"
             @choose="tick(option)"
-          />
+          >
+            <view v-if="option.figure" class="option-figure">
+              <view class="small">{{ option.figure.name }}</view>
+              <view class="option-sum">{{ option.figure.value }}</view>
+            </view>
+          </ChoiceButton>
         </view>
         <button
           v-if="option.detail"

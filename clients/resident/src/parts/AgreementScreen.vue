@@ -6,8 +6,10 @@ import DeniedList from '../entries/DeniedList.vue'
 import NextButton from '../next/NextButton.vue'
 import { go } from '../platform/navigate'
 import type { useWrite } from '../use/write'
+import { sayAdvanceSums } from '../words/advance'
 import { yuan } from '../words/amounts'
-import { priceOf, sayOwnPaper, sayStanding, type Share } from '../words/liftsteps'
+import { paysFirst, priceOf, sayOwnPaper, sayStanding, type Share } from '../words/liftsteps'
+import AdvanceSums from './AdvanceSums.vue'
 import NotHandedIn from './NotHandedIn.vue'
 import OwnSum from './OwnSum.vue'
 import Screen from './Screen.vue'
@@ -32,11 +34,15 @@ const lines = computed(() => [
   ...(summary.value?.clauses ?? []).map((text) => ({ topic: '另加', text, isAdded: true })),
 ])
 const followsClauses = computed(() => !!props.answers && !!summary.value?.clauses?.length)
+const price = computed(() => {
+  if (paysFirst(props.mine)) return sayAdvanceSums(props.mine)
+  return props.mine.share_fen ? [`您家出${yuan(priceOf(props.mine))}`] : []
+})
 const aloud = computed(() => [
   props.isRevised ? REVISED : '',
   props.head,
   ...notes.value,
-  summary.value && props.mine.share_fen ? `您家出${yuan(priceOf(props.mine))}` : '',
+  ...(summary.value ? price.value : []),
   ...lines.value.map(({ topic, text }) => `${topic}，${text}`),
   props.answers?.hint ?? '',
 ])
@@ -59,7 +65,8 @@ const openText = () => go('text/paper', { plan: props.mine.plan_id, version: Str
     <view v-for="note in notes" :key="note" class="text agreement-note">{{ note }}</view>
     <slot />
     <view v-if="summary" class="agreement">
-      <view v-if="mine.share_fen" class="agreement-sum"><OwnSum name="您家出" :fen="priceOf(mine)" /></view>
+      <AdvanceSums v-if="paysFirst(mine)" :own="mine" brief />
+      <view v-else-if="mine.share_fen" class="agreement-sum"><OwnSum name="您家出" :fen="priceOf(mine)" /></view>
       <view v-for="(each, i) in lines" :key="i" :class="['agreement-line', each.isAdded ? 'added' : '']">
         <view class="agreement-topic">{{ each.topic }}</view>
         <view class="text agreement-words">{{ each.text }}</view>

@@ -14,6 +14,7 @@ defineOptions({ options: { virtualHost: true } })
     <view class="ring" :aria-hidden="!mark || mark === '✓'">{{ many && on ? mark || '✓' : '' }}</view>
     <view>
       {{ label }}
+      <slot />
       <view v-if="note" class="small">{{ note }}</view>
     </view>
   </button>

@@ -1,15 +1,18 @@
 <script setup lang="ts">
 // How much, by when and where one pays. A relative reads the same, and changes nothing.
 import { computed, ref } from 'vue'
+import AdvanceSums from '../parts/AdvanceSums.vue'
 import CallRow from '../parts/CallRow.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import Screen from '../parts/Screen.vue'
 import { copyText } from '../platform/clipboard'
 import { showDialog } from '../platform/dialog'
+import { sayAdvanceSums } from '../words/advance'
 import { yuan } from '../words/amounts'
 import { dated } from '../words/dates'
 import { listTransferFacts, namePayer, NOT_FOUND, sayDue, sayWarning, writeBill } from './bill'
 import type { Bill, Community } from './bill'
+import BillSum from './BillSum.vue'
 import TransferFacts from './TransferFacts.vue'
 
 const props = defineProps<{
@@ -54,15 +57,11 @@ const aloud = computed(() => [
   ...(isLost.value ? [NOT_FOUND, lostAdvice.value] : []),
   topic.value,
   sayDue(props.bill),
-  yuan(props.bill.to_come_fen),
+  ...(props.bill.back_fen ? sayAdvanceSums(props.bill, props.bill.to_come_fen) : [yuan(props.bill.to_come_fen)]),
   ...facts.value.flatMap((fact) => [fact.name, fact.value]),
   ...(props.bill.pay_to ? [] : ['请到社区交', ...counter.value.flatMap((row) => [row.name, row.value ?? ''])]),
   sayWarning(props.bill),
 ])
-
-const isSumCopied = ref(false)
-const copySum = (): void =>
-  copyText(yuan(props.bill.to_come_fen).replace(/[,元]/g, ''), () => (isSumCopied.value = true))
 
 function copyBill(content: string): void {
   copyText(writeBill(props.bill, props.community), () => showDialog({ title: '复制好了', content, confirm: '知道了' }))
@@ -80,10 +79,10 @@ const copyForChild = (): void => copyBill('打开和孩子的微信聊天，长�
     </template>
     <view v-if="topic" class="topic bill-topic"><LineIcon v-if="bill.read_only" name="users" />{{ topic }}</view>
     <view class="sub">{{ sayDue(bill) }}</view>
-    <button class="more bill-sum" @click="copySum">
-      {{ yuan(bill.to_come_fen) }}
-      <view v-if="isSumCopied" class="small bill-note" role="status">已复制</view>
-    </button>
+    <AdvanceSums v-if="bill.back_fen" :own="bill" :to-come="bill.to_come_fen">
+      <BillSum :fen="bill.to_come_fen" />
+    </AdvanceSums>
+    <BillSum v-else :fen="bill.to_come_fen" />
     <TransferFacts v-if="bill.pay_to" :facts="facts">
       <button v-if="!bill.read_only" class="more bill-copy" @click="copyAll"><LineIcon name="copy" />复制全部</button>
     </TransferFacts>

@@ -3,7 +3,9 @@
 import { computed } from 'vue'
 import DeniedList from '../entries/DeniedList.vue'
 import NextButton from '../next/NextButton.vue'
+import AdvanceSums from '../parts/AdvanceSums.vue'
 import Screen from '../parts/Screen.vue'
+import { sayAdvanceSums } from '../words/advance'
 import { sayPledgeInDoubt, type Entry } from '../words/entries'
 import { sayEnded, sayReason, whyNothingToPay, type Share } from '../words/liftsteps'
 import { adviseOnPledge, headOfPledge, sayWhosePledge, sayWhyNotAsked, type Pledge } from '../words/pledge'
@@ -22,22 +24,24 @@ const lines = computed(() => {
   const { pledge, share } = props
   const reason = sayReason(share?.withdrawal_reason)
   if (!pledge) return [reason].filter(Boolean)
-  const withdrawal = reason && `${sayEnded(share!)}。${reason}`
+  const withdrawal = reason && (pledge.lapse_reason ? reason : `${sayEnded(share!)}。${reason}`)
   const advice = doubt.value ? '' : adviseOnPledge(pledge, isSigned.value)
   return [sayWhyNotAsked(pledge), sayWhosePledge(pledge), advice, withdrawal].filter(Boolean)
 })
+const advance = computed(() => (props.pledge?.back_fen && !doubt.value ? props.pledge : undefined))
 </script>
 <template>
   <Screen
     title="交钱"
     :who="pledge?.contributor.label ?? share?.label ?? ' '"
-    :aloud="[head, ...lines]"
+    :aloud="[head, ...lines, ...(advance ? sayAdvanceSums(advance) : [])]"
     :strip="strip"
     :step="pledge?.status"
   >
     <DeniedList :denied="denied" />
     <view class="ask">{{ head }}</view>
     <view v-for="line in lines" :key="line" class="lead">{{ line }}</view>
+    <AdvanceSums v-if="advance" :own="advance" />
     <slot />
     <template #foot>
       <view v-if="trouble" class="say now">{{ trouble }}</view>

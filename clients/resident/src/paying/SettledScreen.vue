@@ -8,6 +8,7 @@ import Screen from '../parts/Screen.vue'
 import SumList from '../parts/SumList.vue'
 import { showDialog } from '../platform/dialog'
 import { go } from '../platform/navigate'
+import { saySettledAdvance } from '../words/advance'
 import { yuan, yuanAndFen } from '../words/amounts'
 import { dated } from '../words/dates'
 import { hasCertificate, sayLeaving, sayWhosePledge, type Pledge } from '../words/pledge'
@@ -17,6 +18,7 @@ import { isAsked, sayWaiting } from './bill'
 const props = defineProps<{
   pledge: Pledge
   settlement: Settlement
+  hasAdvanced: boolean // the home has advanced the subsidy of a lift that goes ahead
   strip: string
   telephone?: string
   trouble: string // why her last tap has not counted yet
@@ -25,6 +27,7 @@ const emit = defineEmits<{ answer: [accepts: boolean]; pay: [] }>()
 defineOptions({ options: { virtualHost: true } })
 const head = computed(() => sayOwnBalance(props.settlement))
 const next = computed(() => sayLeaving(props.pledge) || sayNext(props.settlement, props.pledge.refund_due_fen))
+const advance = computed(() => (props.hasAdvanced ? saySettledAdvance(props.settlement.outside_fen) : ''))
 const parts = computed(() => {
   const s = props.settlement
   return [
@@ -35,6 +38,7 @@ const parts = computed(() => {
 const aloud = computed(() => [
   head.value,
   next.value,
+  advance.value,
   ...parts.value.flatMap((part) => [part.name, part.note, ...part.sums.map((sum) => sum.name + yuanAndFen(sum.fen))]),
 ])
 const mayAnswer = computed(() => props.settlement.requested_fen > 0 && !props.pledge.own?.away)
@@ -60,6 +64,7 @@ function accept(): void {
     <slot />
     <view class="ask">{{ head }}</view>
     <view v-if="next" class="lead">{{ next }}</view>
+    <view v-if="advance" class="lead">{{ advance }}</view>
     <view v-if="settlement.reshared" class="lead">出钱的住户后来有变动，这是重新分过的数。</view>
     <view v-if="billRow || (mayAnswer && settlement.declined_on)" class="paper list">
       <ListRow v-if="billRow" :head="billRow" @open="emit('pay')" />

@@ -1,5 +1,6 @@
 // A bill in everyday words: for the paying page, and for the chat into which it is pasted.
 import type { Schema } from '../api/call'
+import { sayAdvanceSums } from '../words/advance'
 import { yuan } from '../words/amounts'
 import { dated, daysAhead } from '../words/dates'
 
@@ -74,7 +75,7 @@ export function writeBill(bill: Bill, community?: Community): string {
   const counter = ['请到社区交', community?.office_address, community?.office_hours].filter(Boolean).join('，')
   return [
     `${community?.estate ?? ''}${bill.label} ${sayDue(bill)}`,
-    '金额：' + yuan(bill.to_come_fen),
+    ...(bill.back_fen ? sayAdvanceSums(bill, bill.to_come_fen) : ['金额：' + yuan(bill.to_come_fen)]),
     ...(bill.pay_to ? transfer : [counter]),
     sayWarning(bill) + '。',
     community?.telephone ? '拿不准，打社区电话：' + community.telephone : '拿不准，先问问社区。',

@@ -1,5 +1,6 @@
 // What each home pays for a lift, floor by floor.
 import type { Schema } from '../api/call'
+import { sumToPay } from './advance'
 
 export type Plan = Schema['LiftPlanBody']
 export interface Line {
@@ -24,4 +25,4 @@ export function linesOf(plan: Plan, mine: string): Line[] {
 }
 
 /** homesIn counts the homes that pay; the server judges conditions and signatures by them. */
-export const homesIn = (plan: Plan): number => plan.shares.filter((s) => s.share_fen > 0).length
+export const homesIn = (plan: Plan): number => plan.shares.filter((s) => sumToPay(s) > 0).length

@@ -1,5 +1,6 @@
 // Where a home stands with its lift, in words.
 import type { Schema } from '../api/call'
+import { namePaying, sumToPay } from './advance'
 import { sayCompensation, yuan, yuanOrWan } from './amounts'
 import { dated } from './dates'
 
@@ -23,10 +24,15 @@ export const sayReason = (reason?: string): string => (reason ? '原因：' + re
 export const liftSuspended = '装电梯暂停了，先不用签字、交钱'
 
 /** priceOf is what a signature commits a home to. A settlement can lower it; what it adds is asked for separately. */
-export const priceOf = (mine: Share): number => Math.min(mine.share_fen, mine.settled_part_fen ?? mine.share_fen)
+export const priceOf = (mine: Share): number => Math.min(sumToPay(mine), mine.settled_part_fen ?? Infinity)
+
+/** paysFirst is true while the price includes an advance of the subsidy, as the plan computed it. */
+export const paysFirst = (mine: Share): boolean => !!mine.back_fen && priceOf(mine) === sumToPay(mine)
 
 /** sayStanding explains a lapse, a joining or another variant, and a price that follows a settlement. */
-export function sayStanding({ note = '', share_fen: share, settled_part_fen: part = share }: Share): string {
+export function sayStanding(mine: Share): string {
+  const share = sumToPay(mine)
+  const { note = '', settled_part_fen: part = share } = mine
   if (part === share) return note
   const more = part > share ? '多出的部分，您同意了才用交。' : ''
   return `${note}协议上写的是${yuan(share)}；电梯已经结算，按实际花的钱算是${yuan(part)}。${more}`
@@ -39,7 +45,7 @@ export function whyNothingToPay(mine: Share): string {
   if (mine.shares_hidden) return '装电梯出钱的事，只问房主'
   const given = sayCompensation(mine.compensation_fen)
   if (!mine.joins) return '您家不参加，不用出钱' + given
-  return mine.share_fen ? '' : '装电梯，您家不用出钱' + given
+  return sumToPay(mine) ? '' : '装电梯，您家不用出钱' + given
 }
 
 /** whyNoSignature says why the reader cannot sign on the phone; empty when she can. */
@@ -73,22 +79,23 @@ export function whyNoQuestion(mine: Share): string {
   return mine.way.stage === 'vote' ? '已经发起投票了，以投票为准' : '现在不用再说愿不愿意'
 }
 
-export function sayAnswer({ answer, share_fen: share }: Share): string {
+export function sayAnswer(mine: Share): string {
+  const { answer } = mine
   if (!answer) return ''
   if (answer.decline_noted_at) return '社区替您家记下了，不愿意出'
   if (answer.pledge_noted_at) return '社区替您家记下了，愿意出'
   if (answer.will_pay === 'no') return '记下了，您家不愿意出'
   return answer.min_homes || answer.max_fen !== undefined
     ? '记下了，您家有条件地愿意'
-    : `记下了，您家愿意出${yuan(share)}`
+    : `记下了，您家愿意${namePaying(mine)}${yuan(sumToPay(mine))}`
 }
 
 /** explainAnswer names the conditions of the home's answer, a co-owner who gave it, and what follows. */
-export function explainAnswer({ answer }: Share): string {
-  const { min_homes: homes, max_fen: most, answered_by: by } = answer!
+export function explainAnswer(mine: Share): string {
+  const { min_homes: homes, max_fen: most, answered_by: by } = mine.answer!
   return [
     homes ? `至少${homes}户一起出。` : '',
-    most === undefined ? '' : `您家最多出${yuan(most)}。`,
+    most === undefined ? '' : `您家最多${namePaying(mine)}${yuan(most)}。`,
     by ? `这是${by}在手机上说的。` : '',
     '社区看得到。发起投票以前，还可以改。',
   ].join('')
@@ -100,6 +107,6 @@ export function sayIdle(mine: Share): string {
   if (mine.suspended) return liftSuspended
   if (mine.paper_waiting) return '您家纸上的签字，社区正在核对'
   if (mine.refused) return '您家说了不签'
-  const isUnsigned = mine.way.stage === 'agreement' && mine.share_fen > 0 && !mine.agreement?.accept
+  const isUnsigned = mine.way.stage === 'agreement' && sumToPay(mine) > 0 && !mine.agreement?.accept
   return (isUnsigned && whyNoSignature(mine)) || (mine.way.paid_without_works ? '' : '您现在不用做什么')
 }

@@ -1,6 +1,7 @@
 // What a home has promised to pay, and how it pays.
 import type { Schema } from '../api/call'
 import { sayWaiting } from '../paying/bill'
+import { namePaying } from './advance'
 import { yuan } from './amounts'
 import { sayExpectedRefund, sayOutdated, sayOwnBalance, sayRefund, type Settlement } from './settlement'
 
@@ -58,6 +59,12 @@ export function sayLeaving({ leaving_fen: refund, reversing_fen: reversal }: Ple
   return refund ? `退给您家${yuan(refund)}，社区正在核对` : ''
 }
 
+/** sayEnd says why a pledge has ended. Only a pledge to a collection lapses without a reason of its own. */
+function sayEnd(p: Pledge): string {
+  if (p.status !== 'lapsed') return '收回了'
+  return `${p.lapse_reason ?? '这次筹资结束了'}，答应的钱作废了`
+}
+
 /** headOfPledge says in one sentence where a pledge stands. */
 export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.own?.payments_only && p.received_fen) return `您交过${yuan(p.received_fen)}`
@@ -71,16 +78,17 @@ export function headOfPledge(p: Pledge, signed: boolean): string {
   if (p.settlement && !p.owed_fen) return '电梯的账要重算，现在不用交钱'
   if (p.status === 'refunded') return `${yuan(p.refunded_fen)}退给您了`
   const claim = p.refund_claim_fen ?? p.refund_due_fen
-  if (claim && p.awaits_settlement) return `答应的钱作废了，估计退您家${yuan(claim)}`
-  if (isEnded(p)) return (p.status === 'lapsed' ? '答应的钱作废了' : '收回了') + (claim ? `，${yuan(claim)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
+  if (claim && p.awaits_settlement) return `${p.lapse_reason ?? '这个电梯方案停下了'}，估计退您家${yuan(claim)}`
+  if (isEnded(p)) return sayEnd(p) + (claim ? `，${yuan(claim)}要退给您` : paid(p) ? '，现在没有能退的钱' : '，不用出了')
   if (p.refund_claim_fen && p.collection_id) return `该退给您家${yuan(p.refund_claim_fen)}` // also when it has ended
   if (p.refund_claim_fen) return `您家多交了，应退${yuan(p.refund_claim_fen)}`
   const rest = paid(p) < p.amount_fen ? `，还差${yuan(p.amount_fen - paid(p))}` : ''
   if (p.in_kind_fen && !p.received_fen) return `记下了${sayBeside(p)}${rest}`
   if (!rest) return `${yuan(p.received_fen)}收到了${sayBeside(p)}`
   if (paid(p)) return `收到了${yuan(p.received_fen)}${sayBeside(p)}${rest}`
-  if (signed && !p.gift) return `签好了，您家出${yuan(p.amount_fen)}`
-  return p.own?.pledged_by ? `${p.own.pledged_by}替您家答应出${yuan(p.amount_fen)}` : `记下了，您家愿意出${yuan(p.amount_fen)}`
+  if (signed && !p.gift) return `签好了，您家${namePaying(p)}${yuan(p.amount_fen)}`
+  const sum = namePaying(p) + yuan(p.amount_fen)
+  return p.own?.pledged_by ? `${p.own.pledged_by}替您家答应${sum}` : `记下了，您家愿意${sum}`
 }
 
 /** isPassedOn says that somebody else owes the rest of a pledge and gets its refunds. */

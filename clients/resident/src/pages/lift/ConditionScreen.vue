@@ -6,11 +6,12 @@ import Screen from '../../parts/Screen.vue'
 import { sumInputType } from '../../platform/sumInput'
 import { readPositiveSum } from '../../words/amounts'
 
-const props = defineProps<{ who: string; payers: number; isRunning: boolean }>()
+// verb: 出, or 先交 if the limit is on a sum that includes an advance.
+const props = defineProps<{ who: string; payers: number; verb: string; isRunning: boolean }>()
 const emit = defineEmits<{ send: [Schema['OnlyIfBody']]; back: [] }>()
 defineOptions({ options: { virtualHost: true } })
 
-const QUESTIONS = ['至少几户一起出，您才出？', '您家最多出多少元？']
+const QUESTIONS = ['至少几户一起出，您才出？', `您家最多${props.verb}多少元？`]
 const homes = ref(props.payers)
 const most = ref('')
 const sum = computed(() => readPositiveSum(most.value))
@@ -34,7 +35,7 @@ const send = () => isReady.value && emit('send', { min_homes: homes.value, max_f
     <input
       v-model="most"
       class="input"
-      aria-label="您家最多出多少元"
+      :aria-label="`您家最多${verb}多少元`"
       :type="sumInputType()"
       inputmode="decimal"
       placeholder-class="hint"

@@ -3,6 +3,7 @@
 import { computed, reactive, ref, watch } from 'vue'
 import type { Schema } from '../../api/call'
 import DeniedList from '../../entries/DeniedList.vue'
+import AdvanceSums from '../../parts/AdvanceSums.vue'
 import LineIcon from '../../parts/LineIcon.vue'
 import ListRow from '../../parts/ListRow.vue'
 import MessageScreen from '../../parts/MessageScreen.vue'
@@ -12,6 +13,7 @@ import OwnSum from '../../parts/OwnSum.vue'
 import { go, replaceBy } from '../../platform/navigate'
 import { usePlanAndShare } from '../../use/lift'
 import { useWrite } from '../../use/write'
+import { namePaying, sayAdvanceSums, sumToPay } from '../../words/advance'
 import { yuan } from '../../words/amounts'
 import { homesIn } from '../../words/lift'
 import { explainAnswer, sayAnswer, whyNoQuestion } from '../../words/liftsteps'
@@ -27,9 +29,10 @@ const NOTE = '只是先问问，不算投票、签字。说了愿意，也不是
 const { params, plan, mine, failed, open, show, refresh } = usePlanAndShare()
 const step = ref<'question' | 'condition'>() // what she tapped for; else the home's answer decides
 const write = reactive(useWrite(() => `pledge.${props.planId}.${mine.value?.property_id}`, showSaved))
-const head = computed(
-  () => (mine.value!.variants.length > 1 ? `按“${mine.value!.title}”，` : '按这个方案，') + '您家要出',
-)
+const head = computed(() => {
+  const { variants, title: name, back_fen: back } = mine.value!
+  return (variants.length > 1 ? `按“${name}”，` : '按这个方案，') + (back ? '您家要先垫补贴' : '您家要出')
+})
 const yearly = computed(() =>
   plan.value?.running ? `以后每年估计再出${yuan(mine.value!.yearly_fen)}` : '以后每年的电费、维护另外出，还没有估算',
 )
@@ -40,11 +43,15 @@ function showSaved(saved: Schema['PledgeBody'] | Schema['ResidentUnitIntentsBody
 }
 
 function pledge(condition?: Schema['OnlyIfBody']): void {
-  const { property_id, version, share_fen } = mine.value!
+  const { property_id, version } = mine.value!
   const words = `您选的“${condition ? ANSWERS.if : ANSWERS.yes}”`
   write.submit(words, 'lift/wish', 'put', '/api/v1/lift-plans/{id}/pledges/{property_id}', {
     path: { id: props.planId, property_id },
-    body: { plan_version: version, sources: [{ source: 'cash', amount_fen: share_fen }], only_if: condition },
+    body: {
+      plan_version: version,
+      sources: [{ source: 'cash', amount_fen: sumToPay(mine.value!) }],
+      only_if: condition,
+    },
   })
 }
 
@@ -101,6 +108,7 @@ open({ id: props.planId, home: props.homeId })
     v-else-if="step === 'condition'"
     :who="mine.label"
     :payers="homesIn(plan)"
+    :verb="namePaying(mine)"
     :is-running="write.running"
     @send="pledge"
     @back="step = 'question'"
@@ -108,14 +116,15 @@ open({ id: props.planId, home: props.homeId })
   <QuestionScreen
     v-else
     :who="mine.label"
-    :aloud="[head, yuan(mine.share_fen), yearly, NOTE]"
+    :aloud="[head, ...(mine.back_fen ? sayAdvanceSums(mine) : [yuan(mine.share_fen)]), yearly, NOTE]"
     question="您家愿意出吗？"
     :answers="ANSWERS"
     :write="write"
     @answer="answer"
   >
     <view class="sub text">{{ head }}</view>
-    <OwnSum :fen="mine.share_fen" />
+    <AdvanceSums v-if="mine.back_fen" :own="mine" />
+    <OwnSum v-else :fen="mine.share_fen" />
     <view>{{ yearly }}</view>
     <button class="more" @click="go('lift/share', params)">看方案，钱怎么算的 ›</button>
     <view><LineIcon name="info" />{{ NOTE }}</view>

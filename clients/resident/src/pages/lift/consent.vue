@@ -5,6 +5,7 @@ import AgreementScreen from '../../parts/AgreementScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import { go } from '../../platform/navigate'
 import { useAgreement } from '../../use/agreement'
+import { sumToPay } from '../../words/advance'
 import { liftSuspended, sayEnded, whyNothingToPay } from '../../words/liftsteps'
 
 const title = '加装电梯'
@@ -29,7 +30,7 @@ const head = computed(() => {
 })
 const answers = computed(() => {
   if (obstacle.value || given.value) return undefined
-  const hint = mine.value?.share_fen ? '只问占地方，出钱另外签字' : whyNothingToPay(mine.value!)
+  const hint = sumToPay(mine.value!) ? '只问占地方，出钱另外签字' : whyNothingToPay(mine.value!)
   return { yes: '同意占用', no: '不同意', hint }
 })
 const SCOPE = '只对这一版方案算数。方案改了，会重新问您。'

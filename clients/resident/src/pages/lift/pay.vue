@@ -91,6 +91,7 @@ async function open() {
     v-else-if="pledge && settlement && showsSettlement"
     :pledge="pledge"
     :settlement="settlement"
+    :has-advanced="!!mine?.back_fen && !mine.ended"
     :strip="strip"
     :telephone="mine?.telephone"
     :trouble="trouble"

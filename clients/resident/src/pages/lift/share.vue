@@ -4,6 +4,7 @@ import { computed, ref } from 'vue'
 import { listSiteFacts } from '../../ballot/lifts'
 import LiftSite from '../../ballot/LiftSite.vue'
 import DeniedList from '../../entries/DeniedList.vue'
+import AdvanceSums from '../../parts/AdvanceSums.vue'
 import ListRow from '../../parts/ListRow.vue'
 import Opening from '../../parts/Opening.vue'
 import OutsideRows from '../../parts/OutsideRows.vue'
@@ -11,10 +12,11 @@ import Screen from '../../parts/Screen.vue'
 import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useLift, usePledges } from '../../use/lift'
+import { sayAdvanceSums, sumToPay, type OwnPart } from '../../words/advance'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { homesIn, linesOf } from '../../words/lift'
-import { isVoteOver, maySign, priceOf, sayAnswer, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
+import { isVoteOver, maySign, paysFirst, priceOf, sayAnswer, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { phrases } from '../../words/plain'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
 
@@ -25,7 +27,13 @@ const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?
 onPageLoad(pledges.show)
 const lines = computed(() => (plan.value && mine.value ? linesOf(plan.value, mine.value.property_id) : []))
 const others = computed(() => mine.value?.variants.filter((v) => v.plan_id !== id.value && v.status === 'open') ?? [])
-const head = computed(() => whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，您家出${yuan(priceOf(mine.value!))}`)
+const advances = computed(() => paysFirst(mine.value!) && !whyNothingToPay(mine.value!))
+const head = computed(() => {
+  const own = advances.value ? '按方案您家要先垫补贴' : `您家出${yuan(priceOf(mine.value!))}`
+  return whyNothingToPay(mine.value!) || `${plan.value!.unit}装电梯，${own}`
+})
+const sayVariant = (own: Required<OwnPart>): string =>
+  own.back_fen ? `您家先交${yuan(sumToPay(own))}，最后实出${yuan(own.share_fen)}` : `您家${yuan(own.share_fen)}`
 const next = computed(() => {
   const own = mine.value!
   if (maySign(own) && !own.refused && !own.paper_waiting) return { say: '', button: '去看协议、签字', page: 'lift/sign' }
@@ -36,8 +44,9 @@ const hasAgreement = computed(() => !mine.value!.agreement?.outside && !mine.val
 const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', params.value) : go('text/paper', { plan: id.value }))
 </script>
 <template>
-  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, sayStanding(mine), ...listSiteFacts(plan.works), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
+  <Screen v-if="plan && mine" title="加装电梯" :who="mine.label" :aloud="[head, ...(advances ? sayAdvanceSums(mine) : []), sayStanding(mine), ...listSiteFacts(plan.works), ...lines.map((l) => l.name + yuan(l.fen)), next.say]">
     <view class="ask phrased">{{ phrases(head) }}</view>
+    <AdvanceSums v-if="advances" :own="mine" />
     <view v-if="sayStanding(mine)" class="lead">{{ sayStanding(mine) }}</view>
     <view v-if="sayOwnPaper(mine)" class="lead plain">{{ sayOwnPaper(mine) }}</view>
     <DeniedList :denied="mine.denied" />
@@ -57,7 +66,7 @@ const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', par
         <template v-if="plan.compensation_fen"><view class="name">加上补偿</view><view class="value">{{ yuan(plan.compensation_fen) }}</view></template>
         <template v-if="plan.other_fen"><view class="name">减去别处来的钱</view><view class="value">{{ yuan(plan.other_fen) }}</view></template>
         <template v-if="plan.subsidy_fen"><view class="name">减去政府补贴</view><view class="value">{{ yuan(plan.subsidy_fen) }}</view></template>
-        <view class="name">{{ homesIn(plan) || '各' }}户一起出</view><view class="value">{{ yuan(plan.to_share_fen) }}</view>
+        <view class="name">{{ homesIn(plan) || '各' }}户{{ plan.advanced_by === 'homes' && plan.subsidy_fen ? '最后实出' : '一起出' }}</view><view class="value">{{ yuan(plan.to_share_fen) }}</view>
       </view>
       <view class="floors">
         <template v-for="l in lines" :key="l.name">
@@ -66,7 +75,7 @@ const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', par
           <view :class="['sum', l.mine ? 'mine' : '']">{{ yuan(l.fen) }}</view>
         </template>
       </view>
-      <view v-if="exact" class="quote text">{{ mine.reason }}{{ mine.share_fen ? `\n您家出${yuan(mine.share_fen)}` : '' }}</view>
+      <view v-if="exact" class="quote text">{{ mine.reason }}{{ mine.share_fen ? `\n您家${mine.back_fen ? '最后实出' : '出'}${yuan(mine.share_fen)}` : '' }}</view>
       <button v-if="!mine.shares_hidden" class="more" :aria-expanded="exact" @click="exact = !exact">{{ exact ? '收起算式' : '看算式 ›' }}</button>
     </view>
     <view class="paper list">
@@ -76,7 +85,7 @@ const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', par
       <button v-for="v in others" :key="v.plan_id" class="row" @click="replaceBy('lift/share', { ...params, id: v.plan_id })">
         <view>
           <view class="strong">{{ v.plan_id === mine.other_in_force ? '定下的方案' : '换一个算法' }}：{{ v.title.replace('：', '，') }}</view>
-          <view v-if="!mine.shares_hidden" class="small">您家{{ yuan(v.share_fen) }}</view>
+          <view v-if="!mine.shares_hidden" class="small">{{ sayVariant(v) }}</view>
         </view>
       </button>
       <view v-if="!mine.shares_hidden" class="row still">

@@ -7,7 +7,7 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useAgreement } from '../../use/agreement'
 import { yuan } from '../../words/amounts'
-import { priceOf, whyNoSignature } from '../../words/liftsteps'
+import { paysFirst, priceOf, whyNoSignature } from '../../words/liftsteps'
 
 const title = '签电梯协议'
 const reconsiders = ref(false)
@@ -48,8 +48,9 @@ function answer(accept: boolean): void {
 
 function sign(): void {
   const sum = yuan(priceOf(mine.value!))
-  const content = mine.value!.summary!.withdrawal + '。'
-  ask({ accept: true, words: '您的签字', title: '签了字，就是答应出', sum, content, confirm: '确定签字' })
+  const back = paysFirst(mine.value!) ? `补贴到了退回${yuan(mine.value!.back_fen)}，没发够就少退。` : ''
+  const content = `${back}${mine.value!.summary!.withdrawal}。`
+  ask({ accept: true, words: '您的签字', title: `签了字，就是答应${back ? '先交' : '出'}`, sum, content, confirm: '确定签字' })
 }
 
 function takeBack(): void {

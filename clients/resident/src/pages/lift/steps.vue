@@ -14,6 +14,7 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
+import { sumToPay } from '../../words/advance'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { maySign, sayAdvance, sayAnswer, sayIdle, sayReason, sayStanding, whyNothingToPay } from '../../words/liftsteps'
@@ -88,7 +89,7 @@ onPageLoad((page) => {
     <DeniedList :denied="mine.denied" />
     <view v-if="act.head || advice || link" class="paper lift-task">
       <view v-if="act.head" class="sub">{{ act.head }}</view>
-      <OwnSum v-if="act.fen" :fen="act.fen" />
+      <OwnSum v-if="act.fen" :name="mine.back_fen && act.fen === sumToPay(mine) ? '先交' : ''" :fen="act.fen" />
       <view v-if="advice" class="small">{{ advice }}</view>
       <button v-if="step" class="do" @click="go(findPlace(step).page, listParams(step))">{{ step.button }}</button>
       <button v-else-if="link" class="more" @click="go(link.page, { ...params, ...link.params })">

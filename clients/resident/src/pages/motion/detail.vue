@@ -17,6 +17,7 @@ import { isAssembly, isYesOrNo, listMarks, sayAssembly, sayMark, type Mark } fro
 import { isPoll, sayAbout, sayGist, sayLater } from '../../../../shared/poll'
 import PollNotes from '../../ballot/PollNotes.vue'
 import SchemeTerms from '../../ballot/SchemeTerms.vue'
+import { sayTerms } from '../../ballot/terms'
 import NextButton from '../../next/NextButton.vue'
 import ChoiceButton from '../../parts/Choice.vue'
 import HoldNote from '../../parts/HoldNote.vue'
@@ -90,10 +91,13 @@ const { danger } = remark
 const isFinished = ref(false) // she has tapped 交上去 on the form
 const offer = useOtherHomes()
 watch(shows, (screen) => screen === 'done' && !helps.value && offer.show()) // nothing stands before the ballot
-const words = computed(() => choices.flatMap((c) => [c.label, isScheme.value ? '' : (c.note ?? '')]).filter(Boolean))
+const words = computed(() => choices.flatMap((c) => [c.label, hasTerms.value ? '' : (c.note ?? '')]).filter(Boolean))
 const deadline = computed(() => `${endDay(motion.value!.closes_at)}截止，${requestId.value ? '社区核对前' : '之前'}可以改`)
-// A scheme's ballot has its facts where other ballots have the deadline, and a line in the foot says what 弃权 means.
-const isScheme = computed(() => motion.value?.subject === 'scheme' && !isPoll(motion.value))
+// The ballot on a scheme or a lift has its facts where others have the deadline, and the foot says what 弃权 means.
+const hasTerms = computed(() => {
+  const isOnPlan = motion.value?.subject === 'scheme' || !!ballot.value?.lift_plans?.length
+  return isOnPlan && !isPoll(motion.value!)
+})
 const footLine = computed(() => choices.find((c) => c.choice === chosen.value)?.note ?? (large.value ? '' : deadline.value))
 const button = computed(() =>
   running.value ? `正在交：${choiceWord(chosen.value)}` : chosen.value ? `${helps.value ? '替家里人提交' : '提交'}：${choiceWord(chosen.value)}` : '先选一个',
@@ -159,9 +163,9 @@ onShareAppMessage(() => shareCard(withPlace(motion.value?.scope.label, headline.
 /** listFacts is what stands between the question and its answers, in the order of sight. */
 function listFacts(vote: Motion): string[] {
   if (isPoll(vote)) return [sayAbout(vote), deadline.value, sayDoorList(vote)]
-  const terms = vote.scheme_terms?.flatMap((term) => [`${term.name}，${term.value}`, term.note ?? ''])
+  const terms = vote.scheme_terms && sayTerms(vote.scheme_terms)
   const about = terms ? [...terms, vote.replaces_text ?? ''] : [sayAbout(vote)]
-  if (!isScheme.value) return [deadline.value, ...about, sayDoorList(vote)]
+  if (!hasTerms.value) return [deadline.value, ...about, sayDoorList(vote)]
   const foot = slow.value || refused.value ? '' : footLine.value
   return [...about, sayDoorList(vote), large.value ? deadline.value : '', foot]
 }
@@ -213,39 +217,39 @@ function goOn() {
   <Screen
     v-else-if="motion && ballot && shows === 'question'"
     title="投票"
-    :who="helps || !ballot.area_m2 || isPoll(motion) || isScheme ? who : who + '　' + area(ballot.area_m2)"
+    :who="helps || !ballot.area_m2 || isPoll(motion) || hasTerms ? who : who + '　' + area(ballot.area_m2)"
     :whose="helps"
     :aloud="[sayDoubt(ballot), motion.question, sayLifts(ballot.lift_plans), ...listFacts(motion), ...(slow ? [] : words), button]"
   >
-    <view :class="['ask', 'phrased', isScheme ? 'above-terms' : '']">{{ phrases(motion.question) }}</view>
+    <view :class="['ask', 'phrased', hasTerms ? 'above-terms' : '']">{{ phrases(motion.question) }}</view>
     <view v-if="sayDoubt(ballot)" class="paper warning">{{ sayDoubt(ballot) }}。请您自己投。</view>
     <HoldNote :hold="motion.hold" open />
     <LiftCost v-for="lift in ballot.lift_plans" :key="lift.plan_id" :lift="lift" />
     <PollNotes v-if="isPoll(motion)" :vote="motion" />
-    <view v-if="!isScheme" class="lead small">{{ deadline }}</view>
+    <view v-if="!hasTerms" class="lead small">{{ deadline }}</view>
     <SchemeTerms v-if="motion.scheme_terms" :vote="motion" />
     <view v-else-if="motion.summary && !isPoll(motion)" class="lead plain text">{{ motion.summary }}</view>
-    <view v-if="motion.door_list && !isScheme" class="small">{{ sayDoorList(motion) }}</view>
+    <view v-if="motion.door_list && !hasTerms" class="small">{{ sayDoorList(motion) }}</view>
     <view v-if="helps" class="lead">先问问家里人的意思，再替他们选。家里人打开就能看到，也可以自己改。</view>
-    <LiftObjection :ballot="ballot" />
     <view class="links">
       <button v-if="voteHasMore(motion)" class="more" @click="go('text/index', { motion: id })">{{ isPoll(motion) ? '看全文' : '看完整方案' }} ›</button>
       <button v-if="request" class="more" @click="go('me/move', { id: requestId })">不是这一户，去掉 ›</button>
       <button v-else-if="!helps && !inWechatBrowser" class="more" @click="go('help/ask', { motion: id, voter: ballot.voter_id })">请孩子帮我投 ›</button>
     </view>
-    <view v-if="isScheme" class="small"><text v-for="part in splitClauses(sayDoorList(motion))" :key="part" class="whole">{{ part }}</text></view>
-    <view v-if="isScheme && large" class="small">{{ deadline }}</view>
+    <view v-if="hasTerms" class="small"><text v-for="part in splitClauses(sayDoorList(motion))" :key="part" class="whole">{{ part }}</text></view>
+    <view v-if="hasTerms && large" class="small">{{ deadline }}</view>
+    <LiftObjection :ballot="ballot" />
     <button v-if="motion.scheme" class="more" @click="go('renewal/scheme', { id: motion.scheme.id, version: String(motion.scheme.version) })">看图纸 ›</button>
     <template #foot>
       <view v-if="slow" class="say strong">网慢，还在交。不用再按</view>
       <view v-else-if="refused" class="say now">{{ refused }}</view>
-      <view v-else-if="isScheme && footLine" class="say">{{ footLine }}</view>
-      <view v-if="!slow" :class="['answers', isScheme ? 'bare' : '']">
+      <view v-else-if="hasTerms && footLine" class="say">{{ footLine }}</view>
+      <view v-if="!slow" :class="['answers', hasTerms ? 'bare' : '']">
         <ChoiceButton
           v-for="c in choices"
           :key="c.choice"
           :label="c.label"
-          :note="isScheme ? '' : c.note"
+          :note="hasTerms ? '' : c.note"
           :on="chosen === c.choice"
           @choose="choose(c.choice)"
         />
