@@ -221,6 +221,7 @@ schemas:
   ResidentPlacedHome:
     <<: *binding
     lift_plans: 本单元的电梯方案
+    leads_lift: 本人是本单元装电梯的牵头人
     withdrawn_lift: 已撤回而本户钱款未结的方案；没有进行中的方案时，也含近 90 天撤回的
     lift_wish_given: 本单元还没有方案，而本户已经说过想不想装
     lift_deferred: 社区对本单元的电梯暂不办理

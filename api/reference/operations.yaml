@@ -223,6 +223,15 @@ tasks:
         errors: [not_your_home, owner_has_answered, owners_only, plan_outdated, agreement_signed, money_came_in]
       - id: get-units-unit_id-lift-intents
         summary: 查看邻居意向的汇总（满五户后）
+      - id: post-units-unit_id-lift-trial
+        summary: 试算各层的分摊（不保存；牵头人可交给社区）
+        errors: [floor_unknown, not_your_home, owners_only, subsidy_above_cost]
+      - id: get-units-unit_id-organiser
+        summary: 查看本单元的牵头人；牵头人另得各户进度
+        errors: [not_your_home, owners_only]
+      - id: put-units-unit_id-organiser
+        summary: 报名牵头，或者不再牵头
+        errors: [not_your_home, owners_only]
       - id: get-lift-plans-id
         summary: 查看电梯方案和各户分摊
       - id: get-lift-plans-id-my-share
@@ -232,7 +241,7 @@ tasks:
         summary: 读取分摊协议的文字
         errors: [owners_only]
       - id: get-lift-plans-id-agreement-pdf
-        summary: 下载分摊协议
+        summary: 下载分摊协议；牵头人可下载空白签字表
         errors: [owners_only]
       - id: put-lift-plans-id-agreement-property_id
         summary: 签署当前版本的分摊协议

@@ -552,6 +552,7 @@ staff_tasks:
       - {id: put-staff-units-unit_id-lift-deferral, summary: 暂不办理一个单元的电梯，并告知原因}
       - {id: get-staff-units-unit_id-lift-intents, summary: 查看单元各户的加装意愿}
       - {id: get-staff-units-unit_id-missing-floors, summary: 列出缺楼层的房屋及按房号推测的楼层}
+      - {id: put-staff-units-unit_id-organiser, summary: 确认或结束单元的牵头人}
       - {id: get-staff-lift-plans, summary: 列出电梯方案}
       - {id: post-staff-lift-plans-preview, summary: 试算电梯方案的分摊（不保存）}
       - {id: post-staff-lift-plans, summary: 新建电梯方案}

@@ -65,6 +65,7 @@ type homeBody struct {
 type placedHome struct {
 	TieBody
 	LiftPlans []planTitle `json:"lift_plans"`
+	LeadsLift bool        `json:"leads_lift,omitempty" doc:"true if the caller is the confirmed organiser (牵头人) of the stairwell's lift"`
 
 	WithdrawnLift *withdrawnLift `json:"withdrawn_lift,omitempty" doc:"the stairwell's withdrawn plan for which the caller has money to pay or to get back; if there is no open plan, also one that was withdrawn in the last 90 days"`
 
@@ -163,6 +164,7 @@ func (h *handlers) readHome(ctx context.Context) (*homeBody, error) {
 		{plan.HasWithdrawnLifts, h.addWithdrawnLifts},
 		{plan.HasLiftWishes || plan.HasDeferredLifts, h.addLiftWishes},
 		{plan.HasHouseholdRequests, h.addHouseholdRequests},
+		{plan.LeadsLift, h.markLedHomes},
 		{true, addTaskSteps},
 		{true, markRunningTargets},
 		{true, h.addPlaces},

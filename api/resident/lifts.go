@@ -24,6 +24,7 @@ import (
 func (h *handlers) registerLifts(a *api.API) {
 	const tag = "加装电梯"
 	h.registerLiftDrawings(a, tag)
+	h.registerOrganiser(a, tag)
 	api.HandleOn(a, api.On(putRoute("/units/{unit_id}/lift-intents/{property_id}", tag,
 		"say what one's household thinks of a lift; it binds nobody"), h.tieToUnitHome), h.recordIntent)
 	api.HandleOn(a, h.inUnit(getRoute("/units/{unit_id}/lift-intents", tag,
@@ -173,10 +174,16 @@ func (h *handlers) showLift(ctx context.Context, plan *lifts.SeenPlan,
 	return api.Answer(newPlanBody(p, plan.Ties)), nil
 }
 
-func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, _ *api.IDPath) (*api.File, error) {
+func (h *handlers) readAgreement(ctx context.Context, plan *lifts.SeenPlan, in *struct {
+	api.IDPath
+	Sheet bool `query:"blank_sheet" doc:"true returns the blank signature sheet (签字表) instead; for the stairwell's organiser only"`
+}) (*api.File, error) {
 	state, err := h.Lifts.StateOf(ctx, plan.LiftPlan, 0)
 	if err != nil {
 		return nil, err
+	}
+	if in.Sheet {
+		return h.printBlankSheet(ctx, state)
 	}
 	return api.NewDownload("application/pdf", "agreement.pdf",
 		func(w io.Writer) error { return document.WriteLiftAgreement(w, state.Paper()) })

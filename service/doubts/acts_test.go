@@ -11,7 +11,7 @@ import (
 // holdsNoAct says why a table in which a resident acts, or staff do so for one, has no entry in actQueries.
 var holdsNoAct = map[string]string{
 	"it says who an account is, or may act for": `bindings binding_tries former_owners grants representations scrutineers
-		seller_accounts privacy_acceptances wechat_accounts`,
+		seller_accounts privacy_acceptances wechat_accounts lift_organisers`,
 	"it binds nobody": `complaints complaint_joins data_requests evidence_requests lift_campaigns lift_intents
 		meeting_attendees objections roll_reports suggestions begun_responses replaced_responses survey_papers`,
 	"listAnswers reads it, because only some surveys ask consent": "survey_responses",

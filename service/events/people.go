@@ -47,6 +47,7 @@ func unaffectedByPeople(more map[string]string) map[string]string {
 		"it is read only for present, living owners":                  "wrong_numbers",
 		"the committee's page derives who has sold or died":           "body_members",
 		"its owner is the account that uploaded it":                   "files",
+		"it counts only while its binding does":                       "lift_organisers",
 	}
 	maps.Copy(all, more)
 	return all

@@ -41,7 +41,7 @@ var RetireCauses = map[string]string{"duplicate": "重复登记", causeDemolishe
 const (
 	homeHistory = `owners former_owners property_changes roster_import_homes binding_tries data_requests notice_reads
 		objections meeting_attendees lift_campaigns lift_hearings body_members roll_omissions seller_accounts
-		roll_answers questioned_owners lift_compensations`
+		roll_answers questioned_owners lift_compensations lift_organisers`
 	homeVotes = `grant_properties representations roll_reports survey_homes survey_responses survey_forms waiting_answers
 		survey_remarks replaced_responses`
 	homeMoney = "vouchers fund_raises maintenance_balances lift_signatures"
@@ -129,6 +129,7 @@ func (s *Services) newRenumbering(p places.Service, kind, title string, level mo
 		Unaffected: map[string]string{
 			"the place keeps its id": strings.Join([]string{homeHistory, homeVotes, homeMoney,
 				"collection_homes noted_declines lift_intents lift_plans lift_requests staff_buildings project_days"}, " "),
+			"it names no door":                  "lift_trials",
 			"a digest covers the label":         "lift_shares",
 			"a count of buildings, not a label": "projects",
 			"a case names no stairwell or room": "complaints",

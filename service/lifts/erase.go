@@ -9,3 +9,6 @@ var (
 	EraseIntents         = store.DeleteRows("lift_intents").By("property_id")
 	EraseCampaignStarter = store.EmptyColumns("lift_campaigns", "resident_id", "property_id")
 )
+
+// EraseOrganiser deletes the row that names a stairwell's organiser (牵头人).
+var EraseOrganiser = store.DeleteRows("lift_organisers").By("unit_id")

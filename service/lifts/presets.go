@@ -66,8 +66,19 @@ func (s *Service) Presets(ctx context.Context, caller model.Caller) ([]model.Lif
 	if err := s.DB.Read(ctx).Raw(presetsOfArea, caller.AreaCode).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list the presets: %w", err)
 	}
+	slices.SortStableFunc(rows, func(a, b model.LiftPreset) int { return rankPreset(a) - rankPreset(b) })
 	rows, err := ownPresets.Overlay(s.DB.Read(ctx), caller.AreaCode, rows, func(p model.LiftPreset) string { return p.ID })
 	return slices.DeleteFunc(rows, func(p model.LiftPreset) bool { return p.Name == "" }), err
+}
+
+// rankPreset puts the built-in presets first, in the order of defaultPresets. Their ids have no order, because they are
+// made at the same instant.
+func rankPreset(p model.LiftPreset) int {
+	at := slices.IndexFunc(defaultPresets, func(builtIn model.LiftPreset) bool { return builtIn.Name == p.Name })
+	if at < 0 {
+		return len(defaultPresets)
+	}
+	return at
 }
 
 // PresetOf returns a cost-sharing preset that the caller's street may edit: its own, or a built-in one. Otherwise it

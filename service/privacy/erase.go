@@ -10,6 +10,7 @@ import (
 	"gongdi/internal/store"
 	"gongdi/service/complaints"
 	"gongdi/service/funds"
+	"gongdi/service/lifts"
 	"gongdi/service/registry"
 	"gongdi/service/support/identity"
 	"gongdi/service/support/messages"
@@ -85,6 +86,7 @@ AND NOT EXISTS (SELECT 1 FROM ballots b WHERE b.grant_id = grants.id)`},
 	{waiting.EraseContent, "resident_id = @id"},
 	{waiting.EraseAuthor, "resident_id = @id AND state <> 'accepted'"},
 	{funds.EraseNote, "resident_id = @id"},
+	{lifts.EraseOrganiser, "resident_id = @id"},
 	{safety.EraseChecks, "about_type = 'pledge' AND about_id IN (SELECT id FROM pledges WHERE resident_id = @id)"},
 	{messages.EraseMessages, "resident_id = @id AND " + messages.ToResident},
 	{messages.EraseRecipient, "resident_id = @id"},

@@ -179,6 +179,9 @@ WHERE j.resident_id = @id ORDER BY j.at`, nil},
 JOIN properties p ON p.id = i.property_id WHERE i.resident_id = @id ORDER BY i.at`, nil},
 	{"lift_campaigns", `SELECT p.label AS home, c.started_at FROM lift_campaigns c
 JOIN properties p ON p.id = c.property_id WHERE c.resident_id = @id ORDER BY c.started_at`, nil},
+	{"lift_organisers", `SELECT p.label AS home, o.shows_phone, o.volunteered_at AS at, o.confirmed_at AS decided_at
+FROM lift_organisers o JOIN properties p ON p.id = o.property_id WHERE o.resident_id = @id
+ORDER BY o.volunteered_at`, nil},
 	{"lift_signatures", `SELECT v.title AS plan, s.version, p.label AS home, s.kind, s.accept, s.signed_on, s.at
 FROM lift_signatures s
 JOIN lift_plan_versions v ON v.plan_id = s.plan_id AND v.version = s.version

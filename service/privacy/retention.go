@@ -161,6 +161,9 @@ AND NOT EXISTS (SELECT 1 FROM suggestions g WHERE g.id = safety_checks.about_id)
 	{lifts.EraseIntents, "at < @before"},
 	{funds.EraseNotedDeclines, "noted_at < @before"},
 	{lifts.EraseCampaignStarter, "started_at < @before AND resident_id <> ''"},
+	{lifts.EraseOrganiser, `volunteered_at < @before
+AND NOT EXISTS (SELECT 1 FROM bindings b WHERE b.id = lift_organisers.binding_id AND NOT ` +
+		registry.UnverifiedBinding + ")"},
 
 	{corrections.EraseHistory, "record_id IN (SELECT id FROM data_requests WHERE answered_at < @before)"},
 	{eraseRequests, "status <> 'open' AND answered_at < @before"},

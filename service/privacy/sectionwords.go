@@ -24,6 +24,7 @@ var sectionHeads = []struct{ kind, name string }{
 	{"objection_steps", "意见的办理经过"}, {"content_checks", "留言的审核"}, {"anonymous_surveys", "参加的不记名调查"},
 	{"wrong_tries", "找家时没对上的"}, {"message_consent_entries", "微信提醒的记录"},
 	{"evidence_requests", "向街道要数票的材料"}, {"phone_calls", "社区打的电话"}, {"sms", "社区发的短信"},
+	{"lift_organisers", "牵头装电梯"},
 	{"account", "账号"}, {"wechat", "微信"},
 }
 
@@ -60,6 +61,7 @@ var fields = []field{
 	{"area", "面积", formatNumber(sayArea)}, {"area_source", "面积来源", nil}, {"share_num", "份额", formatShare},
 	{"address", "通讯地址", nil}, {"occupancy", "谁在住", nil}, {"device", "手机", formatDevice},
 	{"agent_name", "帮忙的人", nil}, {"principal_name", "帮谁", nil}, {"scope", "帮什么", nil},
+	{"shows_phone", "电话", formatFlag("给邻居看", "不给邻居看")},
 
 	{"purpose_type", "用途", nil}, {"voucher", "交还是退", nil}, {"offer", "出什么", nil}, {"source", "来源", nil},
 	{"asked", "要出", formatNumber(sayAsked)}, {"amount", "金额", formatNumber(sayYuan)},

@@ -24,6 +24,7 @@ type HomeScreen struct {
 	IsAgent, IsFormerOwner, IsScrutineer bool
 	HasUnseenEntries, HasDoubts          bool
 	HasHouseholdRequests                 bool
+	LeadsLift                            bool
 
 	HasCases, HasJoinedCases, HasUnread, HasPledges        bool
 	HasOtherHomes, HasLiftPlans, HasSurveys, HasRollChecks bool
@@ -95,6 +96,7 @@ func (h *HomeScreen) probeAccount(residentID string) []probe {
 		{&h.IsAgent, "grants WHERE agent_id = ? AND status = 'active'", resident},
 		{&h.IsFormerOwner, "former_owners WHERE resident_id = ?", resident},
 		{&h.IsScrutineer, "scrutineers WHERE resident_id = ?", resident},
+		{&h.LeadsLift, "lift_organisers WHERE resident_id = ?", resident},
 		{&h.HasUnseenEntries, doubts.UnseenProbe, resident},
 		{&h.HasDoubts, doubts.DoubtedProbe, resident},
 		{&h.HasCases, "complaints WHERE resident_id = ?", resident},

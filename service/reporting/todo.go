@@ -235,6 +235,7 @@ var workKinds = []workKind{
 	{"data_requests", "个人信息更正申请待答复", "/data-requests?status=open", model.DecideBindings, homes +
 		fmt.Sprintf(atHome, "data_requests", "x.status = 'open'")},
 	{"lift_revisions", "加装电梯方案修改待复核", "/lift-plans", model.PlanLifts, liftsRevised},
+	{"lift_volunteers", "业主愿意牵头装电梯，待确认", "/lift-campaigns", model.PlanLifts, liftVolunteers},
 	{"lift_papers", "加装电梯纸质签名待复核", "/lift-plans", model.SignLifts, liftSheets},
 	{"lift_withdrawals", "加装电梯方案撤回待复核", "/lift-plans", model.PlanLifts, fmt.Sprintf(liftAccounts, withdrawalWaits)},
 	{"lifts_unsettled", "加装电梯待结算", "/lift-plans", model.EnterFunds, fmt.Sprintf(liftAccounts, settlementNeeded)},

@@ -155,6 +155,7 @@ func TestTheCopyKnowsEveryTableThatNamesAResident(t *testing.T) {
 		"doubts": "denials", "seen_entries": "entries_seen", "sms_refusals": "sms_refusals",
 		"replaced_responses": "replaced_responses",
 		"lift_compensations": "lift_compensations",
+		"lift_organisers":    "lift_organisers",
 	}
 	err := store.TakeSnapshot(t.Context(), h.DB, h.Now, func(snap *store.Snapshot) error {
 		tables, err := snap.Tables(t.Context())

@@ -140,6 +140,9 @@ func (e *editing) editDrafts() {
 func (e *editing) editBelowDrafts() {
 	const estate = "东门新村"
 	w := e.stairwell("临江花园")
+	e.Put(e.bind("volunteer", w.home(0), "owner"), "/api/v1/units/"+w.unit+"/organiser", object{"volunteer": true}).Want(200)
+	e.edit(e.clerk, "PUT units/"+w.unit+"/organiser", e.rowOf("units/"+w.unit+"/lift-intents", "property_id", w.home(0)),
+		object{"confirmed": true})
 	e.edit(e.clerk, "PUT units/"+w.unit+"/lift-deferral", e.headerOf("units/"+w.unit+"/lift-intents"),
 		object{"reason": "管线迁不了"})
 	plan := "lift-plans/" + e.Post(e.clerk, lifts, w.variant(object{"sharing": object{"mode": "equal"}})).Want(201).Text("id")

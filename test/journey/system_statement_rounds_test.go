@@ -230,6 +230,10 @@ func (p *countedPhone) playLift() {
 	home := p.home(0)
 	p.send("POST /units/{unit_id}/lift-campaigns", nil, p.unit)
 	p.send("PUT /units/{unit_id}/lift-intents/{property_id}", object{"stance": "want", "will_pay": "yes"}, p.unit, home)
+	p.send("POST /units/{unit_id}/lift-trial", object{"cost_fen": 58_000_000, "subsidy_fen": 0}, p.unit)
+	p.send("PUT /units/{unit_id}/organiser", object{"volunteer": true}, p.unit)
+	p.read("/units/{unit_id}/organiser", p.unit)
+	p.send("PUT /units/{unit_id}/organiser (step down)", object{"volunteer": false}, p.unit)
 	drawing := p.newScan()
 	variant := p.variant(object{"households": []object{{"property_id": home, "occupied": true}},
 		"drawing_ids": []string{drawing}})

@@ -42,6 +42,8 @@ type liftPageBody struct {
 
 	Agreed *liftAgreedBody `json:"vote_result,omitempty" doc:"the sealed result of the vote on this plan; left out if that vote chose among options"`
 
+	Organiser *liftOrganiserBody `json:"organiser,omitempty" doc:"the stairwell's organiser (牵头人), or the owner who has volunteered"`
+
 	Homes []liftHomeBody `json:"homes" doc:"the stairwell's homes in today's registry, with their answers and payments"`
 	Money liftMoneyBody  `json:"money" doc:"the totals of this plan's account"`
 
@@ -134,6 +136,9 @@ func (h *handlers) liftPage(ctx context.Context, p *model.LiftPlan, _ *api.IDPat
 		return nil, err
 	}
 	if err := h.addCompensations(ctx, own, body.Homes); err != nil {
+		return nil, err
+	}
+	if body.Organiser, _, err = h.readOrganiser(ctx, p.UnitID); err != nil {
 		return nil, err
 	}
 	body.Objections, err = h.listObjections(ctx, p.ID)

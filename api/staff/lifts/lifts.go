@@ -264,6 +264,9 @@ type officeIntentsBody struct {
 	Request  *lifts.Campaign           `json:"request" doc:"whether drafting a plan is a task, as in GET /staff/lift-campaigns"`
 	Deferrer *api.StaffName            `json:"deferred_staff,omitempty" doc:"the member of staff who last deferred the stairwell"`
 	Doors    []liftHomeBody            `json:"doors" doc:"every home of the stairwell, with its floor and whether it wants a lift, but without the amounts of any plan"`
+
+	Organiser *liftOrganiserBody `json:"organiser,omitempty" doc:"the stairwell's organiser (牵头人), or the owner who has volunteered"`
+	Trial     *liftTrialBody     `json:"trial,omitempty" doc:"the trial that the organiser has handed in; omitted once a plan has been drafted"`
 }
 
 func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
@@ -281,6 +284,9 @@ func (h *handlers) listIntents(ctx context.Context, u *lifts.Unit, _ *struct {
 	}
 	body.Campaign = body.Request.AskedAt
 	body.Deferrer = api.StaffOf(body.Request.DeferredBy)
+	if body.Organiser, body.Trial, err = h.readOrganiser(ctx, u.ID); err != nil {
+		return nil, err
+	}
 	body.Doors, err = h.listHomes(ctx, u.ID, in)
 	return api.Answer(body), err
 }

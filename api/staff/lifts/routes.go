@@ -15,4 +15,5 @@ func Register(a *api.API, s app.Services) {
 	h.registerLiftPage(a)
 	h.registerWay(a)
 	h.registerCompensation(a)
+	h.registerOrganiser(a)
 }

@@ -81,6 +81,10 @@ var (
 var LiftRequest = newKind("lift request", "unit_id",
 	part{table: "lift_requests", key: "unit_id", where: "(requested_at IS NOT NULL OR deferred_at IS NOT NULL)"})
 
+// LiftOrganiser is a stairwell's organiser or volunteer, so that a clerk confirms only the owner whom she saw.
+var LiftOrganiser = newKind("lift organiser", "unit_id",
+	part{table: "lift_organisers", key: "unit_id", locked: true, columns: "binding_id, volunteered_at, confirmed_at"})
+
 // The records of money.
 var (
 	MaintenanceFund = newKind("maintenance fund", "id", part{table: "maintenance_balances", key: "property_id"})
