@@ -560,6 +560,7 @@ staff_tasks:
       - {id: get-staff-lift-plans-id-page, summary: 查看电梯页面：手续、签字和征求意见}
       - {id: get-staff-lift-plans-id-way, summary: 查看电梯的阶段和下一步}
       - {id: get-staff-lift-plans-id-drawings-file_id, summary: 查看电梯图纸}
+      - {id: get-staff-lift-plans-id-permit-pdf, summary: 打印电梯报批材料（留记录）}
       - {id: get-staff-lift-plans-id-shares-pdf, summary: 打印电梯费用分摊表（留记录）}
       - {id: get-staff-lift-plans-id-shares-xlsx, summary: 下载电梯费用分摊表（Excel，留记录）}
       - {id: put-staff-lift-plans-id, summary: 修改电梯方案（已签字、表决或交款的须复核）}

@@ -423,6 +423,7 @@ var who = map[string]string{
 	"POST /api/v1/staff/ledger/accounts/{id}/confirm":                                 "street community",
 	"GET /api/v1/staff/ledger.pdf":                                                    "street community",
 	"GET /api/v1/staff/ledger.xlsx":                                                   "street community",
+	"GET /api/v1/staff/lift-plans/{id}/permit.pdf":                                    "street community",
 	"GET /api/v1/staff/lift-plans/{id}/shares.pdf":                                    "street community",
 	"GET /api/v1/staff/lift-plans/{id}/shares.xlsx":                                   "street community",
 	"GET /api/v1/staff/ledger/totals":                                                 "street community",

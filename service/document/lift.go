@@ -57,6 +57,7 @@ type LiftHome struct {
 	SignedOn                  quantity.Date // empty until the home has signed
 	SignedVersion             int           // the earlier version whose signature is still valid; otherwise 0
 	OnPhone                   bool
+	IsDenied                  bool // an owner denies the signature, and the ruling is pending
 }
 
 // lapseWords is the sentence, printed on lift documents, that says when a pledge (认缴) takes effect and when it lapses.
@@ -320,6 +321,8 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 		for _, h := range p.Homes {
 			sign, on := "\n", ""
 			switch {
+			case h.IsDenied:
+				sign = "（签字被否认，待核实）"
 			case h.SignedVersion > 0:
 				sign, on = fmt.Sprintf("已签署第 %d 版，继续有效", h.SignedVersion), dayText(h.SignedOn)
 			case h.SignedOn != "" && h.OnPhone:

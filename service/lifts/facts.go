@@ -214,7 +214,7 @@ func (all plansFacts) addPublicities(db *gorm.DB) error {
 func (s *Service) addDenials(db *gorm.DB, all plansFacts) error {
 	var estateIDs []string
 	for _, state := range all.states {
-		if slices.ContainsFunc(state.SignedVersion().Homes, func(h HomeState) bool { return len(h.listSignedPapers()) > 0 }) {
+		if slices.ContainsFunc(state.SignedVersion().Homes, func(h HomeState) bool { return h.HasSignedPaper() }) {
 			estateIDs = append(estateIDs, state.Plan.Plan.EstateID)
 		}
 	}
@@ -235,6 +235,9 @@ func (s *Service) addDenials(db *gorm.DB, all plansFacts) error {
 	}
 	return err
 }
+
+// HasSignedPaper reports whether the home's valid signature or consent was given on paper.
+func (h *HomeState) HasSignedPaper() bool { return len(h.listSignedPapers()) > 0 }
 
 // listSignedPapers returns the ids of the home's valid signature and consent that staff entered from paper.
 func (h *HomeState) listSignedPapers() (ids []string) {

@@ -58,7 +58,7 @@ func (s *State) Paper() document.LiftPaper {
 			Label: h.Share.Label, Floor: h.Share.Floor, Area: h.Share.Area, Joins: h.Share.Joins,
 			Weight: weightWords(t.Sharing.Mode, h.Share.Weight, whole), Fen: h.Share.Fen, Yearly: h.Share.Yearly,
 			Advance: h.Share.Advance, Compensation: h.Share.Compensation, Occupied: h.Share.Occupied,
-			Organisation: h.Share.Tenure == model.TenureOrganisation,
+			Organisation: h.Share.Tenure == model.TenureOrganisation, IsDenied: h.IsDenied,
 		}
 		if h.Signed() {
 			home.SignedOn, home.OnPhone = h.Agreement.SignedOn, h.Agreement.Channel == model.LiftByPhone

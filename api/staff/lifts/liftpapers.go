@@ -18,6 +18,9 @@ func (h *handlers) liftPapers(a *api.API) {
 	const tag = "加装电梯"
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/signatures/{signature_id}/scans/{file_id}", tag,
 		"a scan of a signed paper", model.SignLifts)), h.liftScan)
+	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/permit.pdf", tag,
+		"the papers for a lift's permit (报批材料), with a list of what is missing, A4; logged", model.ReadLifts)),
+		h.writePermit)
 	for _, sheet := range []struct {
 		path  string
 		print func(io.Writer, document.LiftPaper) error
@@ -57,6 +60,12 @@ func (h *handlers) liftPapers(a *api.API) {
 					func(w io.Writer) error { return table.write(w, state.Paper(), from) })
 			})
 	}
+}
+
+func (h *handlers) writePermit(ctx context.Context, p *model.LiftPlan, _ *api.IDPath) (*api.File, error) {
+	return api.NewDownload(staff.PDFType, "permit.pdf", func(w io.Writer) error {
+		return h.Reporting.WritePermit(ctx, api.Caller(ctx), p, w)
+	})
 }
 
 func (h *handlers) liftScan(ctx context.Context, in *struct {
