@@ -202,13 +202,11 @@ async function refundEachHome(clerk, colleague) {
 }
 
 async function recordSteps({ page, dialog, next, send }, checkStage) {
-  const dated = ['方案与概算', '业主表决', '签订协议', '公示']
-  const later = ['异议处理', '方案评估', '审查、许可', '安装告知', '施工', '监督检验', '竣工验收', '使用登记']
+  const names = ['方案评估', '审查、许可', '安装告知', '施工', '监督检验', '竣工验收', '使用登记']
   const stageAfter = { 方案评估: '报批', 安装告知: '施工', 监督检验: '验收' }
-  for (const name of [...dated, ...later]) {
+  for (const name of names) {
     await next(`登记“${name}”`)
-    if (dated.includes(name)) assert.notEqual(await dialog.getByLabel('办结').inputValue(), '')
-    else await fill(dialog, { 办结: clock.day() })
+    await fill(dialog, { 办结: clock.day() })
     if (await dialog.locator('[type=file]:invalid').count()) await fill(dialog, { 图纸: PICTURE })
     await send('保存')
     if (stageAfter[name]) await checkStage(stageAfter[name])

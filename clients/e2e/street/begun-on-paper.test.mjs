@@ -106,11 +106,11 @@ test('a lift that was signed last year reaches its settlement without a false da
 
   await at('community', lift)
   const { items: steps } = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).steps
-  for (const [i, { name, step }] of steps.slice(1, -2).entries()) {
+  assert.ok(steps.slice(1, 6).every(({ automatic, status }) => automatic && status === 'done'))
+  for (const [i, { name }] of steps.slice(6, -2).entries()) {
     await page.getByText(`下一步：登记“${name}”`).waitFor()
     await goOn(clerk, '登记这一步')
-    if (!['vote', 'agreement', 'publicity'].includes(step))
-      await fill(dialog, { 办结: lastYear(i ? `10-${10 + i}` : '02-10'), 图纸: PICTURE })
+    await fill(dialog, { 办结: lastYear(`10-${15 + i}`), 图纸: PICTURE })
     await send('保存')
   }
   await goOn(clerk, '登记支出')
