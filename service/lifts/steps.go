@@ -31,6 +31,8 @@ type StepProgress struct {
 	IsAutomatic bool
 	Files       []model.File
 	Unmet       []UnmetGate
+
+	stored model.LiftStep // as staff entered it
 }
 
 // UnmetGate is an unmet precondition (关口) of an official step in installing a lift, with the reason.
@@ -86,7 +88,8 @@ func ListSteps(tx *gorm.DB, state *State, facts lift.Facts) ([]StepProgress, err
 		if step.IsAutomatic { // The records take the place of an uploaded document.
 			step.Gates = slices.DeleteFunc(slices.Clone(step.Gates), func(g model.Gate) bool { return g == model.GatePaper })
 		}
-		step.Row = stored[step.Code]
+		step.stored = stored[step.Code]
+		step.Row = step.stored
 		step.Row.BegunOn = status.BegunOn
 		step.Row.DoneOn = status.DoneOn
 		step.Files = byStep[StepFiles(p.ID, step.Code).ID]
@@ -208,7 +211,11 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 			return nil, err
 		}
 		row.PlanID, row.StaffID, row.At = planID, caller.ID, s.Now()
-		if err := s.saveStep(tx, caller, row); err != nil {
+		typed, err := s.dropProvenDates(tx, p, row)
+		if err != nil {
+			return nil, err
+		}
+		if err := s.saveStep(tx, caller, typed); err != nil {
 			return nil, err
 		}
 		all, err := s.readSteps(tx, p)
@@ -225,6 +232,23 @@ func (s *Service) RecordStep(ctx context.Context, caller model.Caller, planID st
 		}
 		return all, s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, p, "step_"+string(row.Step), row.Note)
 	})
+}
+
+// dropProvenDates returns row without the dates that it only repeats from the records. A form sends them back with a
+// note or a document. Once stored, they would prevail after those records have changed.
+func (s *Service) dropProvenDates(tx *gorm.DB, p *model.LiftPlan, row model.LiftStep) (model.LiftStep, error) {
+	shown, err := s.readSteps(tx, p)
+	if err != nil {
+		return row, err
+	}
+	step := shown[slices.IndexFunc(shown, func(w StepProgress) bool { return w.Code == row.Step })]
+	if step.stored.BegunOn == "" && row.BegunOn == step.Row.BegunOn {
+		row.BegunOn = ""
+	}
+	if step.stored.DoneOn == "" && row.DoneOn == step.Row.DoneOn {
+		row.DoneOn = ""
+	}
+	return row, nil
 }
 
 // CheckStepExists returns fault.ErrNotFound if step is not one of the official steps of a lift project.
