@@ -104,7 +104,7 @@ const check = useAction(async (): Promise<void> => {
               <input type="checkbox" aria-label="全选" :checked="ticked.length > 0" :disabled="!ticked.length && !hasPlainRows" @change="tickAll" />
             </td>
             <th v-if="isNarrow">门牌</th>
-            <th v-for="head in isNarrow ? [] : ['交款人或收款方', purposeId ? '说明' : '用途', '凭证号', '日期和登记人']" :key="head">
+            <th v-for="head in isNarrow ? [] : ['交款人或收款方', ...(purposeId ? [] : ['用途']), '凭证号', '日期和登记人']" :key="head">
               {{ head }}
             </th>
             <th class="n">应出</th>

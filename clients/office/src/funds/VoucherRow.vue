@@ -65,9 +65,10 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
       <template v-else>
         <td>
           {{ row.who }} {{ row.voucher?.payer?.names }}<small>{{ row.what }}</small>
+          <small v-if="!namesPurpose">{{ paper.note }}</small>
         </td>
-        <td>
-          <RouterLink v-if="namesPurpose" :to="row.link">{{ row.purpose }}</RouterLink><small>{{ paper.note }}</small>
+        <td v-if="namesPurpose">
+          <RouterLink :to="row.link">{{ row.purpose }}</RouterLink><small>{{ paper.note }}</small>
         </td>
         <td>
           {{ paper.reference }}<small><FileLinks :paths="row.files" words="查看单据" /></small>
@@ -109,7 +110,7 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
       </td>
     </tr>
     <tr v-if="hasPaperLine || otherWarnings.length || twins.length" class="beneath">
-      <td :colspan="(isNarrow ? 5 : 8) + Number(hasTicks)">
+      <td :colspan="(isNarrow ? 5 : 7 + Number(namesPurpose)) + Number(hasTicks)">
         <small v-if="hasPaperLine">
           {{ [row.what, fullDay(paper.received_on), paper.reference, paper.note].filter(Boolean).join('，') }}
           <FileLinks :paths="row.files" words="查看单据" />

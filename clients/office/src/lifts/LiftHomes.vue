@@ -10,7 +10,7 @@ import OwnerPhones from '../registry/OwnerPhones.vue'
 import RevealPurpose from '../registry/RevealPurpose.vue'
 import { CODES, fullDay, yuan } from '../words'
 import AnswerNote from './AnswerNote.vue'
-import { describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
+import { billOf, describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
 import type { Home, Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
 import RefundCell from './RefundCell.vue'
@@ -63,7 +63,7 @@ const sums = computed(() => {
   }
   const others = props.page?.variants.items.filter((variant) => variant.id !== props.page?.plan.id) ?? []
   for (const { title, shares } of props.isFull || props.page?.way.stage === 'plan' ? others : []) {
-    columns.push({ head: title, fenOf: (row) => shares.find((s) => s.property_id === row.property_id)?.share_fen })
+    columns.push({ head: title, fenOf: (row) => billOf(shares.find((s) => s.property_id === row.property_id)) })
   }
   return columns.filter((column) => rows.value.some(column.fenOf))
 })
@@ -251,6 +251,9 @@ td > :deep(.owner-phones) {
 .answer > :deep(.link) {
   margin-left: 8px;
   font-size: 13px;
+}
+tr > .n + :not(.n) {
+  padding-left: 28px;
 }
 .chosen {
   background: var(--brand-soft);

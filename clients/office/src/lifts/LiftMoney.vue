@@ -58,15 +58,16 @@ const hints = computed((): string[] => {
   ].filter(Boolean)
 })
 
+/** What has yet to be entered; a receipt that awaits its check is entered. */
+const toEnter = (pledge: Pledge): number => Math.max(pledge.to_come_fen - (pledge.arriving_fen ?? 0), 0)
+
 /** The money of others than the homes that has yet to come. The subsidy has a line of its own. */
 const awaited = computed(() =>
-  props.pledges.filter(
-    ({ contributor: from, to_come_fen: fen }) => fen && !from.property_id && from.type !== 'treasury',
-  ),
+  props.pledges.filter((p) => toEnter(p) && !p.contributor.property_id && p.contributor.type !== 'treasury'),
 )
 const subsidyToCome = computed((): number => {
   const own = props.pledges.filter((pledge) => pledge.contributor.type === 'treasury')
-  if (own.some((pledge) => pledge.received_fen || pledge.to_come_fen)) return sumOf(own.map((p) => p.to_come_fen))
+  if (own.some((pledge) => pledge.received_fen || pledge.to_come_fen)) return sumOf(own.map(toEnter))
   return showsSums.value && props.page.plan.status === 'open' ? (props.page.plan.subsidy_fen ?? 0) : 0
 })
 
@@ -117,11 +118,11 @@ const expenses = computed(() =>
     </template>
     <p v-for="words in hints" :key="words" class="hint">{{ words }}</p>
     <p v-if="subsidyToCome" class="across">
-      <span>补贴 {{ shortYuan(subsidyToCome) }} 还没入账</span>
+      <span>补贴 {{ shortYuan(subsidyToCome) }} 还没到账</span>
       <button class="link" @click="ask('await_subsidy')">登记补贴到账</button>
     </p>
     <p v-for="pledge in awaited" :key="pledge.id" class="across">
-      <span>{{ whoPledged(pledge) }} {{ shortYuan(pledge.to_come_fen) }} 还没入账</span>
+      <span>{{ whoPledged(pledge) }} {{ shortYuan(toEnter(pledge)) }} 还没到账</span>
       <button class="link" @click="$emit('receive', pledge)">登记到账</button>
     </p>
     <div v-if="page.way.paid_without_works" class="told">

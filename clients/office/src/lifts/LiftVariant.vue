@@ -81,7 +81,11 @@ const view = computed((): View => {
     revised.value.some((variant) => variant.allowed.includes('confirm_revision'))
   return mayCheck ? 'checks' : 'homes'
 })
-onAskedForm(Object.keys(VIEW_OF_STEP), (code) => (chosen.value = VIEW_OF_STEP[code]))
+const checks = ref<InstanceType<typeof VoucherChecks>>()
+onAskedForm(Object.keys(VIEW_OF_STEP), (code) => {
+  chosen.value = VIEW_OF_STEP[code]
+  if (code === 'check_vouchers') checks.value?.$el.querySelector?.('input')?.focus()
+})
 watch([chosen, waiting, viewOfCheck], ([, , check], [, , checkBefore]) => {
   const isDone = chosen.value === 'checks' ? !waiting.value.length : chosen.value === checkBefore && !check
   if (isDone) chosen.value = undefined
@@ -125,7 +129,6 @@ onAskedForm(['entries'], () => (showsEntries.value = true))
 watch(entries, (shown) => shown?.scrollIntoView({ block: 'nearest' }))
 
 const forms = ref<InstanceType<typeof MoneyForms>>()
-const checks = ref<InstanceType<typeof VoucherChecks>>()
 const settlement = ref<InstanceType<typeof LiftSettlement>>()
 watch(
   () => props.page,
@@ -290,7 +293,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
         <button class="link" @click="ask('record_expenses')"><LineIcon name="plus" /> 登记支出</button>
       </section>
       <PhoneOffer
-        v-if="next && plan.status === 'open'"
+        v-if="next && plan.status === 'open' && !stage"
         :estate-id="plan.estate_id"
         :scope="{ type: 'unit', id: plan.unit_id }"
       />

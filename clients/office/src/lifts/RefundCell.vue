@@ -9,6 +9,11 @@ const props = defineProps<{ row: Row; pledges: Pledge[] }>()
 defineEmits<{ refund: [pledge: Pledge] }>()
 const own = computed(() => props.pledges.filter((pledge) => pledge.contributor.property_id === props.row.property_id))
 const refundable = computed(() => own.value.find((pledge) => pledge.refund_due_fen))
+/** The account may hold only a part of the claim for now. */
+const deed = computed((): string => {
+  const due = refundable.value?.refund_due_fen ?? 0
+  return due < props.row.refund_claim_fen ? '先退 ' + shortYuan(due) : '退还'
+})
 const words = computed((): string => {
   const { asked_fen: asked, overpaid_fen: overpaid, refund_claim_fen: claim, part_fen: part } = props.row
   if (asked && overpaid && part === undefined) return '多交 ' + shortYuan(overpaid)
@@ -19,8 +24,8 @@ const words = computed((): string => {
 
 <template>
   {{ words }}
-  <button v-if="refundable" class="link" :aria-label="'退还：' + row.label" @click="$emit('refund', refundable)">
-    退还
+  <button v-if="refundable" class="link" :aria-label="`${deed}：${row.label}`" @click="$emit('refund', refundable)">
+    {{ deed }}
   </button>
   <span v-else-if="own.some((pledge) => pledge.leaving_fen)" class="tag wait">退还待复核</span>
 </template>

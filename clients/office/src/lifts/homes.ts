@@ -4,7 +4,7 @@ import { shortYuan } from '../funds/till'
 import { indexOfStage, LIFT_STAGES } from '../way/stages'
 import { CODES, fullDay } from '../words'
 import type { HomeState, Signature } from './signatures'
-import type { Page } from './terms'
+import type { Page, Share } from './terms'
 
 export type Home = Schema['StaffLiftHomeBody']
 /**
@@ -13,6 +13,7 @@ export type Home = Schema['StaffLiftHomeBody']
  */
 export type Row = Home & { state?: HomeState; bill: number; due: number }
 
+export const billOf = (share?: Share): number => (share?.share_fen ?? 0) + (share?.back_fen ?? 0)
 export const hasReached = (page: Page, stage: string): boolean =>
   indexOfStage(LIFT_STAGES, page.way.stage) >= indexOfStage(LIFT_STAGES, stage)
 export const isAboutPayments = (page: Page): boolean =>
@@ -48,7 +49,7 @@ export function listRows(homes: Home[], page?: Page): Row[] {
   return [...homes, ...gone]
     .map((home) => {
       const state = states.find((each) => each.property_id === home.property_id)
-      const bill = (state?.share_fen ?? 0) + (state?.back_fen ?? 0)
+      const bill = billOf(state)
       const answer = page && !bill ? 'none' : home.answer // a wish for a lift is no answer on paying
       return { ...home, state, answer, bill, due: home.part_fen ?? bill }
     })
@@ -80,5 +81,5 @@ export function describePaper(home: HomeState, kind: Signature['kind']): { words
   if (refusal) return { words: '表示不签', day: refusal.signed_on }
   if (kind === 'consent') return { words: home.occupied ? '未签' : '' }
   if (home.joins && home.lapsed?.accept) return { words: '所签已失效', day: home.lapsed.signed_on }
-  return { words: home.share_fen || home.back_fen ? '未签' : '不用签' }
+  return { words: billOf(home) ? '未签' : '不用签' }
 }
