@@ -99,21 +99,21 @@ async function draftPlan(clerk, token, { name, homes }) {
   await click('新建')
   await press(page.getByRole('link', { name: '电梯方案' }))
   await page.getByRole('combobox', { name: /^单元/ }).selectOption({ label: '1栋1单元' })
-  await fill(page, { 方案名称: '方案一', '总价（元）': '300000', 分摊方式: '按楼层系数', '302 单独系数': '3' })
-  await click('按房号补全楼层')
+  await fill(page, { '总价（元）': '300000', 分摊办法: '按楼层系数', '302 单独系数': '3' })
+  await click('逐户修改')
   assert.equal(await dialog.getByLabel('1单元302').inputValue(), '3')
   assert.equal((await call(token, 'GET', '/properties/' + homes[5].id)).floor, null)
   await inspect(page, 'way-floors')
   await send('确认并写入名册')
   await click('增加条款')
-  await fill(page, { 分摊方式: '层内按面积', '1 层系数': '0', '2 层系数': '1', '3 层系数': '2', '第 1 条': CLAUSE })
+  await fill(page, { 分摊办法: '层内按面积', '1 层系数': '0', '2 层系数': '1', '3 层系数': '2', '第 1 条': CLAUSE })
   await page.getByText('302的单独系数 3.00 不起作用').waitFor()
   await fill(page, { ...SITE, 添加图纸: [PICTURE, await drawSite()] })
   await page.getByText('图纸 2：平面图.png').waitFor()
   await click('删除图纸 1')
   await inspect(page, 'way-draft')
   await click('清除这项约定')
-  await click('保存')
+  await click('保存方案')
   await page.getByText('下一步：请本单元业主表决').waitFor()
   await inspect(page, 'way-next')
   await openPicture(page, page.getByRole('button', { name: '查看图纸', exact: true }))
@@ -215,10 +215,10 @@ async function recordSteps({ page, dialog, next, send }, checkStage) {
 }
 
 async function seeSite(owner, picture) {
-  await owner.sees('装在哪里：' + SITE.电梯位置)
+  await owner.sees(new RegExp('装在哪里\\s*' + SITE.电梯位置))
   const drawing = await owner.page.locator('.lift-site:visible img').elementHandle()
   await owner.page.waitForFunction((image) => image.naturalWidth > 1, drawing)
-  await owner.reads('有多大：' + SITE.规格和停靠站, picture)
+  await owner.reads(new RegExp('有多大\\s*' + SITE.规格和停靠站), picture)
 }
 
 async function answerQuestion({ page }, owner) {
@@ -235,7 +235,7 @@ async function answerQuestion({ page }, owner) {
 async function castBallot(owner, share, choice) {
   await owner.begin('去投票', 'vote')
   await owner.sees(share)
-  await owner.sees('方案一（第1版），总价300,000元')
+  await owner.sees(/总价\s*30万元\s*方案一（第1版）/)
   await seeSite(owner, 'ballot')
   await owner.choose(new RegExp('^\\s*' + choice))
   await owner.tap('提交：' + choice)
@@ -346,8 +346,8 @@ test('green buttons lead the office and two owners from a lift’s plan to its s
   await seeSite(ground, 'upcoming')
 
   await passDays(17)
-  await castBallot(upstairs, '您家出100,000元', '同意')
-  await castBallot(ground, '您家不用出钱', '不同意')
+  await castBallot(upstairs, /您家出\s*100,000元/, '同意')
+  await castBallot(ground, /您家\s*不用出钱/, '不同意')
   await object(ground)
   await answerObjection(clerk, ground)
   for (const person of people.slice(1, 5)) {

@@ -211,7 +211,7 @@ const PAGES = [
   ['street', '/surveys/new', '', { 问卷内容: 'household_wishes', 调查范围: '520523001', 标题: '测试问卷' }, '确认发布'],
   ['street', '/surveys/:running/doors', '', {}, '保存，下一户'],
   ['street', '/schemes/:scheme/draft', '', { 标题: '测试方案' }, '保存'],
-  ['street', '/lifts/plans/:lift', '', { 方案名称: '测试方案', 修改原因: WORDS }, '保存'],
+  ['street', '/lifts/plans/:lift', '', { 电梯位置: '测试位置', 修改原因: WORDS }, '保存方案'],
   ['street', '/projects/:project', '登记问题', { 问题描述: WORDS }, '保存'],
   ['street', '/exports', '', {}, '导出'],
   ['street', '/homes?incomplete=any', '', { 面积: '88' }, '保存'],

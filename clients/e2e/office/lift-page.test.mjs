@@ -125,17 +125,6 @@ test('the page fits the screen in every stage, and no home stands on floor 0', a
   assert.match(await readRow(page, estate.name), /已收 304,000\.08 元.*还差 52,000/s)
 })
 
-test('the draft proposes floors, and computes no share from them', async () => {
-  const { units } = await makeEstate(await office(), '门牌', { floors: false, rooms: ['101', '201', '东户'] })
-  const { page } = await at('street', '/lifts/new?unit=' + units[0].id)
-  await fill(page, { '总价（元）': '300000', 分摊方式: '均摊' })
-  await page.locator('.well').getByText('2 层？').waitFor()
-  assert.deepEqual(await page.locator('.well b').allInnerTexts(), ['2 层？', '1 层？', '楼层未填'])
-  await inspect(page, 'lift-draft-floors')
-  await fill(page, { 分摊方式: '按楼层系数' })
-  await page.getByRole('alert').getByText('没有登记楼层').waitFor()
-})
-
 test('the phone lists homes without a floor by their doors', async (t) => {
   const { units, homes } = await makeEstate(await office(), '无层', { floors: false })
   const terms = { title: '均摊', cost_fen: 30_000_000, sharing: { mode: 'equal' } }

@@ -9,6 +9,7 @@ import { ask, bind, makePerson, openMotion, ownerBound } from '../phone/world.mj
 import { bookOnly } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
+import { openMoreTerms } from './tasks.mjs'
 import { workbookOf } from './workbook.mjs'
 
 const at = deskOf('street', 'community', 'department')
@@ -86,10 +87,11 @@ test('a lift plan for which homes have paid changes only when a second person ag
   await call(second, 'POST', `/receipts/${receipt.id}/check`)
   for (const [deed, title] of [['放弃修改', '方案一：改错了'], ['复核通过', '方案一：多修一个雨棚']]) {
     const street = await at('street', '/lifts/plans/' + plan.id)
+    await openMoreTerms(street.page)
     await street.page.getByLabel('方案名称').fill(title)
     await street.page.getByLabel('总价').fill('460000') // a title alone is corrected at once
     await street.page.getByLabel('修改原因').fill('业主要求')
-    await street.click('保存')
+    await street.click('保存方案')
     await street.page.getByText('下一步：复核方案修改').waitFor()
     const community = await at('community', '/lifts/' + plan.unit_id)
     await community.page.getByRole('cell', { name: title }).waitFor()

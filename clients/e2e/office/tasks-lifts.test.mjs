@@ -6,7 +6,7 @@ import { bookOnly, openTill, takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
-import { download, fill, inspect, makeEstate, openPicture, PICTURE } from './tasks.mjs'
+import { download, fill, inspect, makeEstate, openMoreTerms, openPicture, PICTURE } from './tasks.mjs'
 
 const at = deskOf('street', 'community')
 const door = (room) => '1栋1单元' + room
@@ -21,7 +21,7 @@ const sharesOf = ({ shares }, field = 'share_fen') => shares.map((share) => shar
 
 /** Saves the draft and returns the variant that the stairwell's page then shows. */
 async function save({ page, click }) {
-  await click('保存')
+  await click('保存方案')
   await page.getByRole('region', { name: '各户', exact: true }).waitFor()
   return stored(new URLSearchParams(page.url().split('?').at(-1)).get('plan'))
 }
@@ -37,8 +37,10 @@ test('the intents of a stairwell are read before it has a variant', async () => 
 test('own coefficients, a home that stays out, compensation, running costs and drawings are stored', async () => {
   const desk = await at('street', '/lifts/new?unit=' + unit.id)
   const { page } = desk
-  await fill(page, { 方案名称: '方案一', '总价（元）': '400000', 补贴方式: '比例', 补贴比例: '30', 补贴上限: '100000' })
-  await fill(page, { 分摊方式: '按楼层系数', '1 层系数': '0', '2 层系数': '1' })
+  await openMoreTerms(page)
+  await fill(page, { '总价（元）': '400000', 补贴方式: '比例', 补贴比例: '30', 补贴上限: '100000', 按整元收: false })
+  await page.getByLabel('施工单位垫').check()
+  await fill(page, { 分摊办法: '按楼层系数', '1 层系数': '0', '2 层系数': '1' })
   await page.getByRole('alert').getByText('有的楼层没有系数').waitFor()
   assert.ok(await page.getByRole('button', { name: '保存' }).isDisabled())
   await fill(page, {
@@ -50,8 +52,9 @@ test('own coefficients, a home that stays out, compensation, running costs and d
     每年运行维护费: '5000',
     图纸编号和日期: '测试图-01',
   })
-  await page.getByText('各户共出 310,000.50 元').waitFor()
+  await page.getByText('各户共出 310,000.50').waitFor()
   await page
+    .getByRole('region', { name: '更多设置' })
     .getByRole('row', { name: door(302) })
     .getByText('2,500.00')
     .waitFor()
@@ -74,7 +77,7 @@ test('a corrected title leaves every term and the version as they are', async ()
 
 test('agreed sums are stored once they come to the whole', async () => {
   const desk = await at('street', '/lifts/new?unit=' + unit.id)
-  await fill(desk.page, { 方案名称: '方案二', '总价（元）': '250000', 分摊方式: '约定' })
+  await fill(desk.page, { '总价（元）': '250000', 分摊办法: '约定' })
   await desk.click('增加费用明细')
   await desk.click('增加费用明细')
   await fill(desk.page, { '费用项目 1': '设备', '费用项目 2': '土建', '第 2 项金额': '50000' })
@@ -82,6 +85,7 @@ test('agreed sums are stored once they come to the whole', async () => {
   await desk.page.getByText(/差额\s*199,999\.99 元/).waitFor()
   await fill(desk.page, { [door('302 约定金额')]: '199999.99' })
   const agreed = await save(desk)
+  assert.equal(agreed.title, '方案二')
   assert.deepEqual(sharesOf(agreed), [0, 0, 0, 0, 10_000_001, 19_999_999])
   assert.deepEqual(agreed.cost_items, [
     { name: '设备', amount_fen: 25_000_000 },

@@ -107,6 +107,12 @@ export async function fill(form, values) {
   }
 }
 
+/** Opens 更多设置 on a lift plan's form, unless it is open. */
+export async function openMoreTerms(page) {
+  const fold = page.getByRole('button', { name: /^更多设置/ })
+  if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.click()
+}
+
 /** Posts the sealed result whose page is open. */
 export async function postResult(page) {
   await page.getByRole('button', { name: '公示结果' }).click()

@@ -109,7 +109,7 @@ test('two clerks keep their changes to different questions of an assembly', asyn
 })
 
 test('each long page and dialog comes back after F5 or Esc, until it is discarded', async () => {
-  const pages = { motions: '标题', assemblies: '名称', surveys: '标题', schemes: '标题', lifts: '方案名称' }
+  const pages = { motions: '标题', assemblies: '名称', surveys: '标题', schemes: '标题', lifts: '电梯位置' }
   for (const [kind, name] of Object.entries(pages)) {
     const { page, click } = await at('street', `/${kind}/new`)
     await field(page, name).fill('写到一半')

@@ -61,8 +61,8 @@ test('two people book the first payment with few clicks', async (t) => {
   await page.getByRole('link', { name: '新建方案' }).first().click()
   await page.getByRole('combobox', { name: /^小区/ }).selectOption({ label: estate.name })
   await page.getByRole('combobox', { name: /^单元/ }).selectOption({ label: '1栋1单元' })
-  await fill(page, { 方案名称: '方案一', '总价（元）': '450000', 分摊方式: '均摊' })
-  await click('保存')
+  await fill(page, { '总价（元）': '450000', 分摊办法: '均摊' })
+  await click('保存方案')
 
   const totals = { 参与户数: '6', 同意户数: '6', 参与面积: '480', 同意面积: '480' }
   await enterRecord(clerk, '请本单元业主表决', { 开始日期: lastYear('03-01'), 结束日期: lastYear('03-15'), ...totals })

@@ -75,6 +75,8 @@ export const LABELS: Record<string, string> = {
   cost_fen: '总价',
   cost_items: '费用明细',
   subsidy: '补贴',
+  advanced_by: '补贴到账前谁垫',
+  whole_yuan: '按整元收',
   cap_fen: '上限',
   other_fen: '其他资金',
   sharing: '分摊方式',

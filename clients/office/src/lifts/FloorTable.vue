@@ -3,15 +3,18 @@ import { computed } from 'vue'
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import { sumOf, type Sharing } from './terms'
 
-// Each floor's coefficient, or its percentage of the whole.
-const props = defineProps<{ floors: number[] }>()
+// Each floor's coefficient, or its percentage of the whole. A coefficient of a floor that a stairwell lacks has no
+// effect, so `ofStairwell` hides it; a percentage of such a floor must be given to another.
+const props = defineProps<{ floors: number[]; ofStairwell?: boolean }>()
 const sharing = defineModel<Sharing>({ required: true })
 const field = computed(() => (sharing.value.mode === 'percent_by_floor' ? 'percent_bp' : 'coefficients'))
 const table = computed(() => (sharing.value[field.value] ?? {}) as Record<string, number>)
 const named = Object.keys(table.value).map(Number) // they stay while their field is empty
-const shown = computed(() =>
-  [...new Set([...props.floors, ...named, ...Object.keys(table.value).map(Number)])].sort((a, b) => a - b),
-)
+const shown = computed(() => {
+  const hidesOthers = props.ofStairwell && field.value === 'coefficients'
+  const others = hidesOthers ? [] : [...named, ...Object.keys(table.value).map(Number)]
+  return [...new Set([...props.floors, ...others])].sort((a, b) => a - b)
+})
 
 function set(floor: number, value?: number) {
   const entries = Object.entries({ ...table.value, [floor]: value }).filter(([, given]) => given !== undefined)

@@ -1,23 +1,19 @@
 <script setup lang="ts">
 import HundredthsInput from '../parts/HundredthsInput.vue'
 import { yuan } from '../words'
-import { usesCoefficients, type Household, type Share, type Sharing } from './terms'
+import { changeHousehold, findHousehold, usesCoefficients } from './terms'
+import type { Door, Household, Share, Sharing } from './terms'
 
-// What holds for single homes. `homes` say who joins when nothing is set; `shares` are the result.
-const props = defineProps<{ homes: Share[]; shares?: Share[]; sharing: Sharing }>()
+// What holds for single homes. `shares` are the result.
+const props = defineProps<{ homes: Door[]; shares?: Share[]; sharing: Sharing }>()
 const households = defineModel<Household[]>({ required: true })
 
-const termsFor = ({ property_id, joins }: Share): Household =>
-  households.value.find((h) => h.property_id === property_id) ?? { property_id, joins }
-const shareOf = (home: Share) => props.shares?.find((share) => share.property_id === home.property_id)
+const termsFor = (home: Door): Household => findHousehold(households.value, home)
+const shareOf = (home: Door) => props.shares?.find((share) => share.property_id === home.property_id)
 const isChecked = (event: Event) => (event.target as HTMLInputElement).checked
 
-function set(home: Share, change: Partial<Household>) {
-  const h = { ...termsFor(home), ...change }
-  const others = households.value.filter((other) => other.property_id !== home.property_id)
-  const differs =
-    h.joins !== home.joins || h.coefficient !== undefined || h.fixed_fen || h.compensation_fen || h.occupied
-  households.value = differs ? [...others, h] : others
+function set(home: Door, change: Partial<Household>) {
+  households.value = changeHousehold(households.value, home, change)
 }
 </script>
 
@@ -32,7 +28,7 @@ function set(home: Share, change: Partial<Household>) {
         <th v-else>免出资</th>
         <th>获得补偿（元）</th>
         <th>占用专有部分</th>
-        <th class="n">出资（元）</th>
+        <th class="n">实出（元）</th>
         <th class="n">年运行费（元）</th>
       </tr>
     </thead>

@@ -9,9 +9,11 @@ import FormDialog from '../parts/FormDialog.vue'
 // Floors proposed from room numbers. They enter the registry only when the clerk confirms them.
 type Missing = { property_id: string; label: string; proposed_floor?: number | null }
 type FloorEdit = RecordEdit<Schema['StaffSheetBody'], { floor: string }>
-const props = defineProps<{ homes: Missing[] }>()
+type Row = { label: string; edit: FloorEdit }
+// showsProposals: the page shows the proposed floors, so that one press can confirm them.
+const props = defineProps<{ homes: Missing[]; showsProposals?: boolean }>()
 const emit = defineEmits<{ stored: [] }>()
-const rows = shallowRef<{ label: string; edit: FloorEdit }[]>() // each home has its own version
+const rows = shallowRef<Row[]>() // each home has its own version
 const noted = computed((): FloorEdit[] => {
   const overtaken = (rows.value ?? []).map((row) => row.edit).filter((edit) => edit.overtaken)
   const changed = overtaken.filter((edit) => edit.conflicts.length || edit.overtaken!.changes.length)
@@ -39,11 +41,21 @@ async function storeFloor(edit: FloorEdit): Promise<void> {
 }
 
 /** Tries every home, so that one press finds all conflicts. */
-async function store(): Promise<void> {
+async function store(all = rows.value!): Promise<void> {
   const failures: unknown[] = []
-  for (const { edit } of rows.value!) await storeFloor(edit).catch((failure) => failures.push(failure))
+  for (const { edit } of all) await storeFloor(edit).catch((failure) => failures.push(failure))
   if (failures.length) throw failures[0]
 }
+
+const mayConfirm = computed(() => props.showsProposals && props.homes.every((home) => home.proposed_floor))
+const confirm = useAction(async () => {
+  try {
+    await store(await Promise.all(props.homes.map(openRow)))
+  } finally {
+    emit('stored') // some floors may be stored although others were refused
+  }
+})
+const refused = computed(() => propose.refused.value ?? confirm.refused.value)
 
 function close(): void {
   rows.value = undefined
@@ -54,11 +66,14 @@ function close(): void {
 <template>
   <span v-if="homes.length" class="amber">
     {{ homes.length }} 户楼层待核对
-    <button type="button" class="link" @click="propose.run()">按房号补全楼层</button>
-    <span v-if="propose.refused.value" class="late" role="alert">{{ propose.refused.value.message }}</span>
+    <button v-if="mayConfirm" type="button" class="confirm" :disabled="confirm.busy.value" @click="confirm.run()">
+      楼层没错，写入名册
+    </button>
+    <button type="button" class="link" @click="propose.run()">{{ mayConfirm ? '逐户修改' : '按房号补全楼层' }}</button>
+    <span v-if="refused" class="late" role="alert">{{ refused.message }}</span>
   </span>
   <Teleport to="body">
-    <FormDialog v-if="rows" title="核对楼层" deed="确认并写入名册" :run="store" @close="close">
+    <FormDialog v-if="rows" title="核对楼层" deed="确认并写入名册" :run="() => store()" @close="close">
       <p class="w">以下楼层按房号推测，请逐户核对：单元入口所在的一层为 1 层。留空的不写入。</p>
       <div class="w rooms">
         <label v-for="{ label, edit } in rows" :key="edit.record.id">
@@ -72,6 +87,10 @@ function close(): void {
 </template>
 
 <style scoped>
+.confirm {
+  margin: 0 10px 0 6px;
+  padding: 3px 12px;
+}
 .rooms {
   display: grid;
   grid-template-columns: repeat(4, 1fr);

@@ -1,6 +1,6 @@
 import { CODES, yuan } from '../words'
 import { describeWorks } from './publicity'
-import type { Share, Sharing, Terms } from './terms'
+import { ADVANCERS, type Share, type Sharing, type Terms } from './terms'
 
 function describeSharing({ mode, coefficients, percent_bp }: Sharing) {
   const isPercent = mode === 'percent_by_floor'
@@ -36,9 +36,11 @@ function describe(terms: Terms, homes: Share[]): [string, string][] {
     ['总价', yuan(terms.cost_fen) + ' 元'],
     ['费用明细', (terms.cost_items ?? []).map((item) => `${item.name} ${yuan(item.amount_fen)} 元`).join('，')],
     ['补贴', describeSubsidy(terms)],
+    ['补贴到账前谁垫', terms.advanced_by ? ADVANCERS[terms.advanced_by].name : '没有写'],
     ['其他资金', yuan(terms.other_fen ?? 0) + ' 元'],
     ['低层补偿', yuan(terms.compensation_fen ?? 0) + ' 元'],
     ['分摊方式', describeSharing(terms.sharing)],
+    ['各户金额', terms.whole_yuan ? '按整元' : '算到分'],
     ['每年运行维护费', running ? `${yuan(running.yearly_fen)} 元${yearlySharing}` : '未估算'],
     ['工程信息', describeWorks(terms).join('；')],
     ['补充条款', (terms.clauses ?? []).map((clause, i) => `${i + 1}. ${clause}`).join(' ')],

@@ -6,6 +6,7 @@ export type Step = Schema['LiftStepBody']
 export type Share = Schema['LiftShareBody']
 export type Sharing = Schema['LiftSharingBody']
 export type Household = Schema['LiftHouseholdBody']
+export type Door = Schema['StaffLiftHomeBody']
 export type Terms = Pick<
   Plan,
   | 'title'
@@ -20,8 +21,15 @@ export type Terms = Pick<
   | 'works'
   | 'clauses'
   | 'drawing_ids'
+  | 'advanced_by'
+  | 'whole_yuan'
 >
 
+/** Who pays until the subsidy arrives, and what becomes of the subsidy. */
+export const ADVANCERS = {
+  homes: { name: '各户先垫', effect: '补贴到了，退回各户' },
+  firm: { name: '施工单位垫', effect: '补贴到了，付给施工单位' },
+} as const
 export const WORKS = {
   place: '电梯位置',
   size: '规格和停靠站',
@@ -47,6 +55,8 @@ export function formOf(stored?: Plan) {
     cost_items: plan?.cost_items ?? [],
     other_fen: plan?.other_fen ?? 0,
     subsidy: plan?.subsidy ?? ({ mode: 'fixed', amount_fen: 0 } as Schema['LiftSubsidyBody']),
+    advanced_by: plan?.advanced_by,
+    whole_yuan: plan ? !!plan.whole_yuan : true,
     sharing: plan?.sharing ?? ({ mode: 'equal' } as Sharing),
     isSharingChosen: !!plan,
     households,
@@ -76,6 +86,8 @@ export function termsOf(form: Form): Terms {
       ...(mode === 'percent' && { percent_bp, cap_fen }),
       ...(mode !== 'none' && { least_floors }),
     },
+    advanced_by: form.advanced_by,
+    whole_yuan: form.whole_yuan,
     sharing: copyOf(form.sharing),
     households,
     compensation_fen: sumOf(households.map((h) => h.compensation_fen)) || form.unassigned_fen,
@@ -84,4 +96,17 @@ export function termsOf(form: Form): Terms {
     drawing_ids: form.drawing_ids,
     clauses: form.clauses.filter((clause) => clause.trim()),
   }
+}
+
+/** Returns a home's own terms. Without any, a dwelling joins and a parking space or storeroom does not. */
+export const findHousehold = (households: Household[], { property_id, accessory }: Door): Household =>
+  households.find((h) => h.property_id === property_id) ?? { property_id, joins: !accessory }
+
+/** Returns the list with one home's terms changed. A home is listed only while it has terms of its own. */
+export function changeHousehold(households: Household[], door: Door, change: Partial<Household>): Household[] {
+  const h = { ...findHousehold(households, door), ...change }
+  const others = households.filter((other) => other.property_id !== door.property_id)
+  const differs =
+    h.joins !== !door.accessory || h.coefficient !== undefined || h.fixed_fen || h.compensation_fen || h.occupied
+  return differs ? [...others, h] : others
 }

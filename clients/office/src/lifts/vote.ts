@@ -2,7 +2,7 @@ import { api, want } from '../api/client'
 import type { RecordEdit } from '../drafts/useEdit'
 import { newDraft, setMatter } from '../motions/draft'
 import { CODES, yuan } from '../words'
-import { describeWorks } from './publicity'
+import { describeAdvance, describeWorks } from './publicity'
 import type { Plan } from './terms'
 
 /** Drafts the stairwell's vote on a variant's present version, links the two, and returns the draft's address. */
@@ -26,6 +26,7 @@ function describeVote(plan: Plan) {
   const subsidy = plan.subsidy_fen ? `，预计补贴 ${yuan(plan.subsidy_fen)} 元` : ''
   const sentences = [
     `按“${plan.title}”（第 ${plan.version} 版）加装电梯，总价 ${yuan(plan.cost_fen)} 元${subsidy}`,
+    ...describeAdvance(plan),
     `分摊方式：${CODES.share_mode[plan.sharing.mode]}`,
     ...describeWorks(plan),
   ]

@@ -1,5 +1,5 @@
 import { api, want } from '../api/client'
-import { describeWorks } from '../lifts/publicity'
+import { describeAdvance, describeWorks } from '../lifts/publicity'
 import { CODES, yuan } from '../words'
 import type { NoticeDraft } from './kinds'
 
@@ -17,6 +17,7 @@ export async function liftNotice(id: string): Promise<Partial<NoticeDraft>> {
     `现将${plan.unit}加装电梯方案（${plan.title}，第 ${plan.version} 版）予以公示。`,
     ...describeWorks(plan),
     ...Object.entries(amounts).flatMap(([name, fen]) => (fen ? [`${name}：${yuan(fen)} 元`] : [])),
+    ...describeAdvance(plan),
     `每年运行维护费：${plan.running ? `${yuan(plan.running.yearly_fen)} 元` : '未估算'}`,
     `分摊方式：${CODES.share_mode[plan.sharing.mode]}`,
   ]

@@ -18,7 +18,6 @@ import LineIcon from './LineIcon.vue'
 import LoadState from './LoadState.vue'
 import PageHead from './PageHead.vue'
 import RosterSheet from './RosterSheet.vue'
-import StairwellShares from './StairwellShares.vue'
 import StepBar from './StepBar.vue'
 
 // Every part of the product on one page, with made-up content.
@@ -36,7 +35,6 @@ const headings = new Map([['D', '楼栋'], ['G', '房号'], ['I', '建筑面积'
 const rows = new Map([[1, headings], ...[2, 3, 4].map((n): [number, Map<string, string>] => [n, new Map([['D', '1栋'], ['G', `${n}01`], ['I', n === 3 ? '-52.35' : '61.87'], ['K', '张某某']])])])
 const finding = { sheet: '', row: 3, column: 'I', code: 'area_not_positive', message: '面积应当大于零' } as Finding
 const focused = ref<Finding | undefined>(finding)
-const shares = [6, 5, 4, 3, 2, 1].flatMap((floor) => [1, 2].map((room) => ({ property_id: `${floor}0${room}`, label: `${floor}0${room}`, floor, share_fen: (floor - 1) * 800_000 })))
 const day = ref('2026-12-19')
 const instant = ref('2026-12-21T10:00:00Z')
 const files = ref<File[]>([])
@@ -64,7 +62,6 @@ const failed = new Refusal(0, 'not_reached', '')
     <section class="card"><h2>参与情况</h2><ConsentMeter :part="{ heads: 101, area_m2: 10931.4 }" :whole="{ heads: 174, area_m2: 15842.55 }" :ratio="[2, 3]" :threshold="{ least: { heads: 116, area_m2: 10561.7 }, lacking: { heads: 15, area_m2: 0 } }" /></section>
     <section class="card"><h2>门牌</h2><DoorPlan v-model="door" building="" :units="units" /></section>
     <section class="card"><h2>名册</h2><RosterSheet v-model="focused" :rows="rows" :errors="[finding]" :warnings="[]" /></section>
-    <section class="card"><h2>各户出资</h2><StairwellShares :homes="shares" /></section>
     <section class="card"><h2>期限</h2><DayStrip :days="naturalDays('2026-12-19', '2026-12-28')" /></section>
     <section class="card"><h2>占比</h2><BarLine class="bar" :whole="100" :parts="[{ value: 40 }, { value: 20, look: 'half' }]" :line="66.67" line-words="三分之二" /></section>
     <section class="card"><h2>选一个</h2><ChoiceBar v-model="choice" :choices="{ one: '整个小区', two: '一栋楼' }" label="例子" /></section>

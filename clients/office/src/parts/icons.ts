@@ -54,6 +54,7 @@ import table from 'lucide-static/icons/table.svg?raw'
 import triangleAlert from 'lucide-static/icons/triangle-alert.svg?raw'
 import undo2 from 'lucide-static/icons/undo-2.svg?raw'
 import userCog from 'lucide-static/icons/user-cog.svg?raw'
+import userRound from 'lucide-static/icons/user-round.svg?raw'
 import userRoundSearch from 'lucide-static/icons/user-round-search.svg?raw'
 import userRoundX from 'lucide-static/icons/user-round-x.svg?raw'
 import users from 'lucide-static/icons/users.svg?raw'
@@ -117,6 +118,7 @@ export const icons = {
   'triangle-alert': triangleAlert,
   'undo-2': undo2,
   'user-cog': userCog,
+  'user-round': userRound,
   'user-round-search': userRoundSearch,
   'user-round-x': userRoundX,
   users,
