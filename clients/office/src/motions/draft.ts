@@ -6,8 +6,8 @@ export type Draft = Schema['StaffDraftBody']
 
 /** What publishing would meet. */
 export type Preflight = Omit<Schema['StaffPreflightBody'], 'missing' | 'warnings'> &
-export type StaleShares = NonNullable<Preflight['stale_shares']>
   Record<'missing' | 'warnings', { code: string; message: string }[]>
+export type StaleShares = NonNullable<Preflight['stale_shares']>
 
 /** Some days ahead at an hour, in Chinese time. */
 export function daysAhead(days: number, hour: string, from: string | Date = new Date()): string {
