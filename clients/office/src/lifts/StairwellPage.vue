@@ -77,7 +77,7 @@ async function defer(): Promise<void> {
   flex-wrap: wrap;
   align-items: center;
   gap: 8px;
-  margin-bottom: 10px;
+  margin-bottom: 0;
   padding: 10px 20px;
   border-color: var(--brand);
   background: var(--brand-soft);
@@ -103,7 +103,7 @@ async function defer(): Promise<void> {
   gap: 6px;
 }
 .withdrawn {
-  margin-bottom: 10px;
+  margin: 10px 0;
 }
 .withdrawn a {
   margin-right: 12px;

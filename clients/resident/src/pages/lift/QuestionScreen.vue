@@ -23,7 +23,7 @@ defineOptions({ options: { virtualHost: true } })
       <view v-else-if="write.refused" class="say now">{{ write.refused }}</view>
       <view v-else-if="note" class="say">{{ note }}</view>
       <view v-if="question" class="sub lift-question">{{ question }}</view>
-      <view class="answer-row">
+      <view :class="['answer-row', question ? '' : 'equal']">
         <button
           v-for="(label, value) in answers"
           :key="value"

@@ -24,7 +24,7 @@ defineOptions({ options: { virtualHost: true } })
 const title = '加装电梯'
 const STANCES: Record<Stance, string> = { want: '想装', against: '不想装', neutral: '再想想' }
 const QUESTION = '想装电梯吗？'
-const WHO_SEES = '您怎么答，社区看得到，牵头人和邻居看不到'
+const WHO_SEES = '您怎么答，社区看得到，\n牵头人和邻居看不到'
 const unit = { unit_id: props.home.unit_id }
 const { data, failed, show } = useQuery(
   () => 'intents.' + unit.unit_id,
