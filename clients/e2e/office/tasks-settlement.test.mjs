@@ -89,7 +89,7 @@ test('a paid lift goes through a late subsidy to an account of zero', async (t) 
   }
   const checked = await book(ledger, '退101', '退102', '退201')
   await checked.getByText('账上结余 0.00 元').waitFor()
-  assert.equal(await checked.getByText('已结清').count(), 3)
+  assert.equal(await checked.locator('#settlement').getByText('已结清').count(), 3)
   await inspect(checked, 'settlement-closed')
   await p.revisit('lift/pay?id=' + payers[0].pledge)
   await p.sees('您家结清了')
