@@ -59,7 +59,7 @@ func (s *Service) Summarize(ctx context.Context, m *model.Motion) (*count.Result
 	return sum, nil
 }
 
-// ListDeniedActs returns the IDs of the acts in the given estates that an owner denies (否认) and that have no ruling yet.
+// ListDeniedActs returns the IDs of the acts in the given estates that an owner denies (否认) and that await a ruling.
 func ListDeniedActs(db *gorm.DB, estateIDs []string) (ids []string, _ error) {
 	open, err := readStored(db, "estate_id IN ? AND cause = ? AND status = ?", estateIDs, model.DoubtDenied,
 		model.DoubtOpen)

@@ -42,7 +42,7 @@ type HomeState struct {
 	Consent   *model.LiftSignature
 	Paper     *model.LiftSignature // a paper signature that awaits its second check
 	Lapsed    *model.LiftSignature // the latest declaration on the agreement that has lapsed (失效)
-	IsDenied  bool                 // an owner denies (否认) Agreement or Consent; set by Service.AddRecords on State.SignedVersion
+	IsDenied  bool                 // an owner denies (否认) Agreement or Consent; set by Service.AddRecords
 
 	unchecked []model.LiftPaper // the kinds of all paper signatures that await their second check
 }

@@ -44,7 +44,7 @@ type Agreement struct {
 	Missing                     []string // the rooms whose signature or consent is missing
 	Refused                     []string // the rooms in Missing that have refused this version
 	Denied                      []string // the rooms whose signature or consent an owner denies (否认), until the ruling
-	LacksStruck                 bool     // a room in Missing had its signature struck (作废); loaded only if staff recorded the step
+	LacksStruck                 bool     // a missing signature was struck (作废); loaded only for a recorded step
 	InForce                     bool
 	FirstSignedOn, LastSignedOn quantity.Date
 }

@@ -20,7 +20,7 @@ const isDone = computed((): boolean => way.value.stage === 'done' && !way.value.
 
 const form = ref<'vote' | 'publicity'>()
 const isPressed = ref(false) // the step's own button asked for the form, and not a link from another page
-const recorded = ref<{ step: Step; proposed: { begun_on: string; done_on: string } }>()
+const recorded = ref<Step>()
 onAskedForm(['ask_owners'], () => (form.value = 'vote'))
 onAskedForm(
   ['post_publicity'],
@@ -28,11 +28,7 @@ onAskedForm(
 )
 onAskedForm(['collect_signatures'], () => emit('sign'))
 onAskedForm(['record_step'], () => {
-  const { next, step_begun_on: begunOn, step_done_on: doneOn } = way.value
-  const step = props.page.steps.items.find((s) => s.step === next?.target_id)
-  const isInOrder = !step?.begun_on || !doneOn || step.begun_on <= doneOn
-  const proposed = { begun_on: step?.begun_on ?? begunOn ?? '', done_on: (isInOrder && doneOn) || '' }
-  recorded.value = step && { step, proposed }
+  recorded.value = props.page.steps.items.find((s) => s.step === way.value.next?.target_id)
 })
 
 /** The vote is drafted on another page, which then leads on. */
@@ -80,7 +76,7 @@ function leadOn(): void {
     @close="form = undefined"
     @changed="emit('changed')"
   />
-  <StepDialog v-if="recorded" :id="id" v-bind="recorded" @close="recorded = undefined" @stored="emit('changed')" />
+  <StepDialog v-if="recorded" :id="id" :step="recorded" @close="recorded = undefined" @stored="emit('changed')" />
 </template>
 
 <style scoped>

@@ -9,8 +9,8 @@ import FormDialog from '../parts/FormDialog.vue'
 import { dateOf } from '../words'
 import type { Step } from './terms'
 
-// The dates and papers of one official step. proposed: days in place of the stored ones.
-const props = defineProps<{ id: string; step: Step; proposed?: { begun_on: string; done_on: string } }>()
+// The dates and papers of one official step.
+const props = defineProps<{ id: string; step: Step }>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const edit = useEdit(
   () => props.step,
@@ -18,7 +18,6 @@ const edit = useEdit(
   { labels: { begun_on: '开始办理', done_on: '办结', note: '说明' }, others: ({ file_ids }) => ({ file_ids }) },
 )
 const { form } = edit
-Object.assign(form, props.proposed)
 const files = ref<File[]>([])
 const today = dateOf()
 const isEmpty = computed(() => !form.begun_on && !form.note && !files.value.length && !edit.record.done_on)
