@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"gongdi/model/quantity"
 	"gongdi/model/rule/lift"
 	"gongdi/model/rule/way"
 	"gongdi/service/reporting"
@@ -30,7 +31,7 @@ func findLeadStep(lead *reporting.Lead) *leadStep {
 	case w.State.HasEnded():
 		return newWaitingStep("这个方案办不下去了", "请找社区商量，要不要改了再问大家")
 	case w.Facts.Vote.State == way.Open && w.Facts.Vote.OpensOn > w.Facts.Today:
-		return newWaitingStep(w.Facts.Vote.OpensOn.Words()+"开始投票", "请告诉邻居先看方案")
+		return newWaitingStep(sayDay(w.Facts.Vote.OpensOn)+"开始投票", "请告诉邻居先看方案")
 	case w.Facts.Vote.State == way.Open:
 		return askForVotes(lead)
 	}
@@ -60,7 +61,7 @@ func findStepBeforePlan(isDeferred, hasEstimate bool) *leadStep {
 }
 
 func askForVotes(lead *reporting.Lead) *leadStep {
-	closing := lead.Way.Facts.Vote.ClosesOn.Words() + "截止"
+	closing := sayDay(lead.Way.Facts.Vote.ClosesOn) + "截止"
 	step := &leadStep{Code: "ask_votes", Title: "请提醒邻居投票", Hint: closing + "。这次不显示哪几户投了",
 		GroupText: "装电梯正在投票，" + closing + "。还没投的邻居请在手机上投，或者找社区要纸票。"}
 	if !slices.ContainsFunc(lead.Doors, func(d reporting.LedDoor) bool { return d.Voted != nil }) {
@@ -74,6 +75,8 @@ func askForVotes(lead *reporting.Lead) *leadStep {
 	step.Hint = "请去提醒，" + closing
 	return step
 }
+
+func sayDay(day quantity.Date) string { return day.Start().In(quantity.Shanghai).Format("1月2日") }
 
 // listOpenRooms returns the doors that have yet to do something.
 func listOpenRooms(lead *reporting.Lead, hasDone func(reporting.LedDoor) *bool) (rooms []string) {

@@ -92,7 +92,7 @@ func (w *ledStairwell) draftPlan() {
 
 func (w *ledStairwell) openVote(more fields) {
 	w.T.Helper()
-	closesAt := w.Now().Add(time.Hour)
+	closesAt := w.Now().Add(5 * time.Minute)
 	w.vote = w.draftLiftVote(withFields(fields{"closes_at": closesAt, "count_until": closesAt}, more))
 	w.Put(w.clerk, w.at("/motion"), fields{"motion_id": w.vote}).Want(204)
 	w.Post(w.clerk, staffAPI+"motions/"+w.vote+"/publish", nil).Want(200)
@@ -111,7 +111,7 @@ func (w *ledStairwell) castAll(choice, rooms string) {
 
 func (w *ledStairwell) sealVote() {
 	w.T.Helper()
-	w.Wait(2 * time.Hour)
+	w.Wait(6 * time.Minute)
 	w.Get(w.clerk, staffAPI+"motions/"+w.vote+"/tally").Want(200)
 }
 
