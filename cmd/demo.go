@@ -83,7 +83,7 @@ func (c demoCommand) Run(s *environment) (err error) {
 	h.adjust = func() {
 		h.Identity.Cost, h.Safety.Public = cost, office
 		staff, resident := street.Logins()
-		h.ShowLogins(staff, resident, street.Trial)
+		h.ShowLogins(staff, resident, street.Trial, street.LiftOwners)
 	}
 	h.adjust()
 	if err := printWelcome(s.out, street, platform, clock.Now(), listener.Addr().String(), platformAddress); err != nil {

@@ -141,8 +141,9 @@ type DemoTrial struct {
 
 // ShowLogins adds the route /_demo/logins, which gives both clients the demo's staff accounts and resident openid for
 // one-click log-in. Only the demo calls it; otherwise the route does not exist.
-func (s *Server) ShowLogins(staff []DemoAccount, resident string, trial DemoTrial) {
+func (s *Server) ShowLogins(staff []DemoAccount, resident string, trial DemoTrial, liftOwners []string) {
 	s.API.Engine().GET("/_demo/logins", func(c *gin.Context) {
-		c.JSON(http.StatusOK, gin.H{"staff": staff, "resident": gin.H{"openid": resident}, "trial": trial})
+		c.JSON(http.StatusOK, gin.H{"staff": staff, "resident": gin.H{"openid": resident}, "trial": trial,
+			"lift_owners": liftOwners})
 	})
 }

@@ -124,13 +124,19 @@ func (s *Street) openPoll(ctx context.Context, estate string) (*model.Motion, []
 func (s *Street) applyFor(ctx context.Context, estate string, door doors.Door,
 	request binding.BindRequest) (r resident, id string, err error) {
 	home := door.Properties[0]
+	request.PropertyID = home.PropertyID
+	return s.applyForHome(ctx, estate+home.Label, request)
+}
+
+// applyForHome is applyFor for the home that the request names. address is its estate's name and its label.
+func (s *Street) applyForHome(ctx context.Context, address string,
+	request binding.BindRequest) (r resident, id string, err error) {
 	r.openID = fmt.Sprintf("demo-answerer-%02d", len(s.answerers)+1)
 	s.answerers = append(s.answerers, r.openID)
 	if r.caller, err = s.logIn(ctx, r.openID); err != nil {
 		return r, "", err
 	}
-	request.PropertyID = home.PropertyID
-	request.PhoneCode = s.platform.PhoneCode(r.openID, s.listed[estate+home.Label].phone)
+	request.PhoneCode = s.platform.PhoneCode(r.openID, s.listed[address].phone)
 	id, err = s.bind(ctx, r.caller, request)
 	return r, id, err
 }

@@ -18,6 +18,8 @@ type savedStreet struct {
 	First   string
 	Trial   server.DemoTrial
 	OpenIDs []string
+
+	LiftOwners []string
 }
 
 // Save finishes the demo data and stores it for a later run, which loads it with LoadOrSeed. It generates a year of
@@ -27,7 +29,7 @@ func (s *Street) Save(ctx context.Context, folder string) error {
 	if err := s.fillYear(ctx); err != nil {
 		return err
 	}
-	saved := savedStreet{Logins: s.logins, First: s.first, Trial: s.Trial, OpenIDs: s.answerers}
+	saved := savedStreet{Logins: s.logins, First: s.first, Trial: s.Trial, OpenIDs: s.answerers, LiftOwners: s.LiftOwners}
 	for _, r := range s.phones {
 		saved.OpenIDs = append(saved.OpenIDs, r.openID)
 	}
@@ -55,6 +57,7 @@ func (s *Street) LoadOrSeed(ctx context.Context, folder string) (loaded bool, _ 
 	s.logins = saved.Logins
 	s.first = saved.First
 	s.Trial = saved.Trial
+	s.LiftOwners = saved.LiftOwners
 	for _, openID := range saved.OpenIDs {
 		s.platform.LoginCode(openID) // makes the resident known to the new stand-in
 	}

@@ -20,7 +20,7 @@ var smallEstates = []struct {
 	// brings the estate to its stage; nil if the estate is too new, or has an open poll
 	advance func(*Street, context.Context, string) error
 }{
-	{"食品厂宿舍", "新城社区", 1995, 2, 7, (*Street).findEligible},
+	{stairwellEstate, "新城社区", 1995, 2, 7, (*Street).findEligible},
 	{"邮电局宿舍", "石岭社区", 1991, 2, 5, (*Street).askBySurvey},
 	{"酒厂宿舍", "石岭社区", 1988, 2, 4, (*Street).askByBuildings},
 	{"铁厂宿舍", "东门社区", 1986, 2, 5, (*Street).renewByVotes},

@@ -50,6 +50,7 @@ type Street struct {
 	listed      map[string]smallOwner     // owners in the small estates, by estate name plus home label
 	answerers   []string                  // openids of the residents of small estates
 	Trial       server.DemoTrial
+	LiftOwners  []string // openids of a stairwell's organiser and of its compensated owner
 }
 
 // New returns a Street that fills the database of the server s with demo data when Seed is called. The server must run
@@ -79,7 +80,7 @@ func (s *Street) Seed(ctx context.Context) error {
 		s.liftVariants, s.liftSettled, s.liftSealed, s.liftIntents, s.signHalf, s.liftSteps,
 		s.liftMoney, s.schemeOpen, s.createSchemes, s.liftScheduled, s.surveyWishes, s.publiciseParking, s.seedClosingPoll,
 		s.fileCases, s.createProjects, s.assemblySealed, s.assemblyOpen,
-		s.estateMoney, s.runCollection, s.seedStages, s.askToBind,
+		s.estateMoney, s.runCollection, s.seedStages, s.seedOrganiser, s.seedWishes, s.askToBind,
 	} {
 		if err := step(ctx); err != nil {
 			return err

@@ -5,8 +5,9 @@ import { demoOwners, loadDemoOwners } from './demo'
 import { becomePerson, standInPerson } from './login'
 
 function switchOwner() {
-  const { trial, resident } = demoOwners.value!
-  becomePerson(standInPerson() === resident.openid ? trial.openid : resident.openid)
+  const { trial, resident, lift_owners: liftOwners } = demoOwners.value!
+  const owners = [resident.openid, ...liftOwners, trial.openid]
+  becomePerson(owners[(owners.indexOf(standInPerson()) + 1) % owners.length])
 }
 loadDemoOwners()
 // #endif

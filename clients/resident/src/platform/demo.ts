@@ -5,6 +5,7 @@ import { inWechatBrowser } from './login'
 interface DemoOwners {
   trial: { openid: string } // has yet to answer a poll
   resident: { openid: string } // has an owners' vote and a lift before her
+  lift_owners: string[] // a stairwell's organiser, and its compensated ground floor
 }
 
 export const demoOwners = ref<DemoOwners>()
