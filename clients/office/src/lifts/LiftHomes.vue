@@ -126,6 +126,9 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
           </th>
           <td>
             <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
+            <span v-if="page?.organiser?.confirmed && page.organiser.property_id === row.property_id" class="tag">
+              牵头人
+            </span>
             <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>
             <span v-if="row.said_paid_on" class="tag wait" :title="fullDay(row.said_paid_on)">说已交</span>
             <OwnerPhones v-if="!isFull" :home-id="row.property_id" />

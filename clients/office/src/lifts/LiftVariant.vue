@@ -29,6 +29,7 @@ import LiftSettlement from './LiftSettlement.vue'
 import LiftTill from './LiftTill.vue'
 import LiftWay from './LiftWay.vue'
 import MoneyForms from './MoneyForms.vue'
+import OrganiserLine from './OrganiserLine.vue'
 import { describeWorks } from './publicity'
 import SignatureChecks from './SignatureChecks.vue'
 import StageSteps from './StageSteps.vue'
@@ -147,6 +148,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
 <template>
   <PageHead :title="plan.unit + '加装电梯'" :estate-id="plan.estate_id">
     <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink> / {{ plan.title }} · {{ size }}</template>
+    <OrganiserLine :unit="plan.unit_id" :organiser="page.organiser" @changed="changed" />
     <LiftPapers :id="id" :plan="plan" :has-pledges="!!books?.pledges.length" />
     <LiftMenu ref="menu" :page="page" @changed="changed" @requested="chosen = 'settlement'" />
   </PageHead>

@@ -6,6 +6,7 @@ import FormButton from '../parts/FormButton.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import PageHead from '../parts/PageHead.vue'
 import { fullDay } from '../words'
+import OrganiserLine from './OrganiserLine.vue'
 import WishTable from './WishTable.vue'
 
 // A stairwell without an open plan: its homes' wishes, and the choice between drafting a plan and deferring.
@@ -39,6 +40,7 @@ async function defer(): Promise<void> {
 <template>
   <PageHead :title="wishes.unit + '加装电梯'" :estate-id="wishes.estate_id">
     <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink></template>
+    <OrganiserLine :unit="wishes.unit_id" :organiser="wishes.organiser" @changed="emit('changed')" />
   </PageHead>
   <section class="card flat next-step" :class="{ deferred: isDeferred }" aria-label="下一步">
     <div class="words">

@@ -15,7 +15,7 @@ export interface Row {
 
 // A message's own page says what the message says. A type without one leads to a related page.
 const { byKind, byType, related }: Record<string, Record<string, string | undefined>> = table
-const DETAILED_KINDS = ['act_denied', 'doubt_decided', 'payer_changed', 'roll_correction', 'roll_report', 'wall_collection']
+const DETAILED_KINDS = ['act_denied', 'doubt_decided', 'lift_organiser', 'payer_changed', 'roll_correction', 'roll_report', 'wall_collection']
 
 export const findOwnPage = ({ kind, about }: Subject): string | undefined => byKind[kind] ?? byType[about.type]
 

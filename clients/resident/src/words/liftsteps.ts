@@ -102,11 +102,11 @@ export function explainAnswer(mine: Share): string {
 }
 
 /** sayIdle says where a home stands while the reader has no next step. Beside an advance, it does not reassure. */
-export function sayIdle(mine: Share): string {
+export function sayIdle(mine: Share, idle = '您现在不用做什么'): string {
   if (mine.ended) return sayEnded(mine)
   if (mine.suspended) return liftSuspended
   if (mine.paper_waiting) return '您家纸上的签字，社区正在核对'
   if (mine.refused) return '您家说了不签'
   const isUnsigned = mine.way.stage === 'agreement' && sumToPay(mine) > 0 && !mine.agreement?.accept
-  return (isUnsigned && whyNoSignature(mine)) || (mine.way.paid_without_works ? '' : '您现在不用做什么')
+  return (isUnsigned && whyNoSignature(mine)) || (mine.way.paid_without_works ? '' : idle)
 }

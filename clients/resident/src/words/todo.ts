@@ -60,6 +60,15 @@ export function listLiftWays(all: Home[]): Way[] {
   })
 }
 
+/** listLedLifts leads an organiser to his page. */
+export const listLedLifts = (homes: Home[]): Way[] =>
+  homes
+    .filter((h) => h.leads_lift)
+    .map((h) => ({
+      key: 'led.' + h.unit_id, head: '我牵头的电梯', line: `${h.building}${h.unit}，看下一步做什么`, place: h.property_id,
+      page: 'lift/organiser', params: { id: h.unit_id, home: h.property_id },
+    }))
+
 /** listOfferWays leads to the offers in each estate that has no page of its renewal yet. */
 export function listOfferWays({ homes, renewals = [] }: Overview): Way[] {
   const verified = homes.filter((h) => h.status === 'verified')

@@ -30,7 +30,7 @@ import { sayHomes } from '../../words/homes'
 import { sayHappening } from '../../words/notice'
 import { listConcerns, sayConcern, sayRequest } from '../../words/request'
 import { sayStale } from '../../words/stale'
-import { hasUnlistedNotices, listDoubted, listLiftWays, listMoney, listOfferWays, listResults, listUpcoming, type Way } from '../../words/todo'
+import { hasUnlistedNotices, listDoubted, listLedLifts, listLiftWays, listMoney, listOfferWays, listResults, listUpcoming, type Way } from '../../words/todo'
 import { isOn, listHappenings, sayRenewal, sayWhen } from '../../words/works'
 import OtherHomes from '../bind/OtherHomes.vue'
 import RequestCard from './RequestCard.vue'
@@ -52,7 +52,7 @@ function enter() {
 const { unread, passed } = useUnread(home)
 const steps = computed(() => listSteps(home.value))
 const outages = computed(() => home.value?.disruptions?.filter((d) => d.kind === 'outage' && isOn(d, 0) && d.notice_id !== steps.value[0]?.target_id) ?? [])
-const news = computed(() => (home.value ? [...listDoubted(home.value), ...listUpcoming(home.value), ...listMoney(home.value)] : []))
+const news = computed(() => (home.value ? [...listLedLifts(home.value.homes), ...listDoubted(home.value), ...listUpcoming(home.value), ...listMoney(home.value)] : []))
 /** placed puts the estate before the line of a row about a place, or about a vote or notice. */
 const placed = (id: string | undefined, line: string) => inEstate(home.value!.places?.[id ?? ''] ?? id, line, home.value!.homes)
 /** findDoor names a step's estate and home for somebody who has several. */

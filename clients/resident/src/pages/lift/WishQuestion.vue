@@ -10,9 +10,12 @@ import NotHandedIn from '../../parts/NotHandedIn.vue'
 import Opening from '../../parts/Opening.vue'
 import { showDialog } from '../../platform/dialog'
 import { go, replaceBy } from '../../platform/navigate'
+import { useOrganiser } from '../../use/organiser'
 import { useQuery } from '../../use/query'
 import { useWrite } from '../../use/write'
 import { OWNERS_ONLY, sayReason } from '../../words/liftsteps'
+import { listEstimateWords } from '../../words/organiser'
+import OrganiserCard from './OrganiserCard.vue'
 import QuestionScreen from './QuestionScreen.vue'
 
 type Home = Schema['ResidentHomeBody']['homes'][number]
@@ -30,6 +33,7 @@ const { data, failed, show } = useQuery(
   () => 'intents.' + unit.unit_id,
   () => call('get', '/api/v1/units/{unit_id}/lift-intents', { path: unit }),
 )
+const { lead, show: showOrganiser } = useOrganiser(() => props.home)
 const isChanging = ref(false)
 const mine = computed(() => data.value?.mine.find((intent) => intent.property_id === props.home.property_id))
 const write = reactive(useWrite(() => 'intent.' + props.home.property_id, showSaved))
@@ -54,7 +58,7 @@ const ownRow = computed(() => {
   }
 })
 const isRenewal = computed(() => !!(data.value!.deferral ?? data.value!.campaign_started_at))
-const openTrial = () => go('lift/trial', { unit: props.home.unit_id, home: props.home.property_id })
+const openTrial = () => go('lift/trial', { id: props.home.unit_id, home: props.home.property_id })
 
 function showSaved(answer: Schema['ResidentUnitIntentsBody']): void {
   data.value = answer
@@ -81,6 +85,7 @@ function invite(): void {
 }
 
 show()
+if (props.home.relation === 'owner') showOrganiser()
 </script>
 <template>
   <NotHandedIn
@@ -96,13 +101,14 @@ show()
   <QuestionScreen
     v-else-if="isChanging || !(mine || data.deferral)"
     :who="home.label"
-    :aloud="[QUESTION, WHO_SEES]"
+    :aloud="[QUESTION, ...listEstimateWords(lead), WHO_SEES]"
     note="不算投票，也不是答应出钱"
     :answers="STANCES"
     :write="write"
     @answer="send"
   >
     <view class="ask">{{ QUESTION }}</view>
+    <OrganiserCard v-if="lead?.organiser" :lead="lead" />
     <button class="more" @click="openTrial">自己算一算 ›</button>
     <view class="wish-readers">
       <LineIcon name="eyeOff" />
@@ -124,5 +130,6 @@ show()
         @open="replaceBy('lift/wish', { id: home.unit_id, home: other.property_id })"
       />
     </view>
+    <OrganiserCard v-if="lead && (lead.organiser || lead.me)" :lead="lead" />
   </MessageScreen>
 </template>

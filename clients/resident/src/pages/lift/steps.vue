@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // One's lift: the office's stage, the home's one act in it, and four rows.
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import DeniedList from '../../entries/DeniedList.vue'
 import { findPlace, listParams, type Step } from '../../next/steps'
 import CallRow from '../../parts/CallRow.vue'
@@ -14,12 +14,14 @@ import { go, replaceBy } from '../../platform/navigate'
 import { onPageLoad } from '../../platform/params'
 import { useHome } from '../../use/home'
 import { usePledges, useShare } from '../../use/lift'
+import { useOrganiser } from '../../use/organiser'
 import { sumToPay } from '../../words/advance'
 import { yuan } from '../../words/amounts'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { maySign, sayAdvance, sayAnswer, sayIdle, sayReason, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
 import { sayStale } from '../../words/stale'
+import OrganiserRow from './OrganiserRow.vue'
 
 const { id, params, mine, at, failed: shareFailed, show: showShare, readParams } = useShare()
 const { data: home, failed: homeFailed, show: showHome } = useHome()
@@ -27,6 +29,21 @@ const pledges = usePledges()
 const failed = computed(() => shareFailed.value ?? homeFailed.value)
 const pledge = computed(() => pledgeFor(pledges.all.value, id.value, mine.value?.property_id))
 const bill = computed(() => pledge.value?.bill ?? listRelativesBills(home.value).find((b) => b.purpose.id === id.value))
+const ownedHome = computed(() =>
+  home.value?.homes.find(
+    (h) => h.property_id === mine.value?.property_id && h.relation === 'owner' && h.status === 'verified',
+  ),
+)
+const { lead, show: showOrganiser } = useOrganiser(() => ownedHome.value ?? { unit_id: '' })
+watch(
+  () => ownedHome.value?.id,
+  (isOwner) => isOwner && showOrganiser(),
+  { immediate: true },
+)
+// Nobody is invited to lead a lift that is over.
+const namesOrganiser = computed(
+  () => !lead.value!.may_volunteer || !(mine.value!.ended || mine.value!.way.stage === 'done'),
+)
 const step = computed(() => {
   const { way, variants, property_id: own } = mine.value!
   const targets = [id.value, way.motion_id, way.notice_id, pledge.value?.id, bill.value?.pledge_id]
@@ -34,10 +51,16 @@ const step = computed(() => {
     targets.includes(s.target_id) || (s.code === 'answer_share' && variants.some((v) => v.plan_id === s.target_id))
   return home.value?.next?.find((s) => isOfLift(s) && (!s.property_id || s.property_id === own))
 })
+const idleOrganiser = computed(() =>
+  ownedHome.value?.leads_lift ? `您在牵头：${lead.value?.next?.title ?? '看下一步'}` : undefined,
+)
 const act = computed(() => {
   if (step.value?.code === 'pay' && bill.value?.state === 'due')
     return { head: askToPay(bill.value), fen: bill.value.to_come_fen }
-  return { head: step.value?.title ?? sayIdle(mine.value!), fen: step.value?.code === 'sign' && step.value.amount_fen }
+  return {
+    head: step.value?.title ?? sayIdle(mine.value!, idleOrganiser.value),
+    fen: step.value?.code === 'sign' && step.value.amount_fen,
+  }
 })
 // An advance stands apart from what the home is asked, so that nobody takes it for her own payment.
 const advance = computed(() => {
@@ -98,6 +121,7 @@ onPageLoad((page) => {
     </view>
     <view v-if="advance" class="paper warning lift-advance">{{ advance }}</view>
     <view class="paper list lift-rows">
+      <OrganiserRow v-if="lead && namesOrganiser" :lead="lead" />
       <ListRow
         icon="fileText"
         :head="mine.shares_hidden ? '方案和投票' : '方案、投票和协议'"
