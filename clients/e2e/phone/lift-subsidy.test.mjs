@@ -116,4 +116,5 @@ test('the question, the plan, the agreement and the bill say the same, and a lap
   await p.revisit('lift/pay?id=' + plan.id)
   await reads(p, '电梯方案撤回了，答应的钱作废了，30,000元要退给您', 'withdrawn')
   assert.equal(await p.page.locator('.advance:visible').count(), 0)
+  assert.equal(await p.button('收回签字').count(), 0)
 })

@@ -14,7 +14,10 @@ const emit = defineEmits<{ more: [] }>()
 const form = defineModel<Form>({ required: true })
 
 const WAN = 1_000_000 // fen
-const sayWan = (fen?: number): string => (fen && fen >= WAN ? `${fen / WAN} 万元，` : '')
+function sayWan(fen = 0): string {
+  if (fen < WAN) return ''
+  return `${fen % (WAN / 100) ? '约 ' : ''}${Number((fen / WAN).toFixed(2))} 万元，`
+}
 const subsidy = computed({
   get: () => (form.value.subsidy.mode === 'fixed' && form.value.subsidy.amount_fen) || undefined,
   set: (amount_fen) => (form.value.subsidy = { ...form.value.subsidy, mode: 'fixed', amount_fen }),

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // How much, by when and where one pays. A relative reads the same, and changes nothing.
-import { computed, ref } from 'vue'
+import { computed } from 'vue'
 import AdvanceSums from '../parts/AdvanceSums.vue'
 import CallRow from '../parts/CallRow.vue'
 import LineIcon from '../parts/LineIcon.vue'

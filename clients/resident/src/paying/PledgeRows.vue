@@ -66,7 +66,7 @@ const openCollection = ({ collection_id: id, contributor }: Pledge): void =>
       <ListRow v-else-if="isSigned" head="看协议全文" @open="go('text/paper', { plan: share.plan_id })" />
       <ListRow head="电梯办到哪一步了" @open="go('lift/steps', params)" />
       <ListRow
-        v-if="isSigned && isOwner && !share.agreement_formed"
+        v-if="isSigned && isOwner && !share.agreement_formed && !share.ended"
         head="收回签字"
         line="大家签齐以前可以收回"
         @open="go('lift/sign', params)"
