@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { asClerk, receive, residentOf, sign, spend } from '../phone/renewal-world.mjs'
 import { ask, office, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { fill, inDays, inspect, makeEstate } from './tasks.mjs'
+import { inDays, inspect, makeEstate } from './tasks.mjs'
 
 const at = deskOf('street')
 const ROOMS = [1, 2, 3, 4, 5, 6].flatMap((floor) => [floor + '01', floor + '02'])
