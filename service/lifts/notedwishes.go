@@ -24,7 +24,7 @@ var StanceWords = map[model.Stance]string{
 // person, and fault.ErrNotFound if the stairwell has no such dwelling.
 func (s *Service) NoteWish(ctx context.Context, caller model.Caller, u *Unit, propertyID string,
 	stance model.Stance) error {
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error {
 		homes, err := homesOf(tx, u.ID)
 		if err != nil {
 			return err

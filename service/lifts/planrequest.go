@@ -107,22 +107,24 @@ func (s *Service) Start(ctx context.Context, caller model.Caller, unitID string)
 	if i < 0 {
 		return ErrOwnersOnly
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		if _, err := s.lockRequest(tx, unitID); err != nil {
-			return err
-		}
-		request, err := readRequest(tx, unitID)
-		if err != nil || request.IsAsking() {
-			return err
-		}
-		if isPlanned, err := hasOpenPlan(tx, unitID); err != nil || isPlanned {
-			return err
-		}
-		if err := s.requestPlan(tx, unitID); err != nil {
-			return err
-		}
-		return s.askNeighbours(tx, caller, &ties[i])
-	})
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error { return s.startCampaign(tx, caller, &ties[i]) })
+}
+
+func (s *Service) startCampaign(tx *gorm.DB, caller model.Caller, own *registry.BoundHome) error {
+	if _, err := s.lockRequest(tx, own.UnitID); err != nil {
+		return err
+	}
+	request, err := readRequest(tx, own.UnitID)
+	if err != nil || request.IsAsking() {
+		return err
+	}
+	if isPlanned, err := hasOpenPlan(tx, own.UnitID); err != nil || isPlanned {
+		return err
+	}
+	if err := s.requestPlan(tx, own.UnitID); err != nil {
+		return err
+	}
+	return s.askNeighbours(tx, caller, own)
 }
 
 // askNeighbours stores who has asked, in place of any earlier campaign, and sends the question.
@@ -156,31 +158,33 @@ func (s *Service) Defer(ctx context.Context, caller model.Caller, u *Unit, reaso
 	if reason == "" {
 		return fault.InvalidField("body.reason", "请写明暂不办理的原因")
 	}
-	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
-		request, err := s.lockRequest(tx, u.ID)
-		if err != nil {
-			return err
-		}
-		switch isPlanned, err := hasOpenPlan(tx, u.ID); {
-		case err != nil:
-			return err
-		case isPlanned:
-			return ErrPlanExists
-		case request.RequestedAt == nil && request.DeferralReason == reason:
-			return nil
-		}
-		request.DeferredAt = new(s.Now())
-		request.DeferredBy = caller.ID
-		request.DeferralReason = reason
-		if err := storeAnswered(tx, request); err != nil {
-			return err
-		}
-		const news = "装电梯的事，社区暂不办理"
-		message := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, PushText: news,
-			Text: news + "\n" + u.Label + "。原因：" + reason + "\n情况变了，可以再提。"}
-		if err := s.notifyNeighbours(tx, ownersOfUnit, u.ID, message); err != nil {
-			return err
-		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, u.auditedEstate(), "defer_lift", u.Label+"："+reason)
-	})
+	return store.Perform(ctx, s.DB, func(tx *gorm.DB) error { return s.storeDeferral(ctx, tx, caller, u, reason) })
+}
+
+func (s *Service) storeDeferral(ctx context.Context, tx *gorm.DB, caller model.Caller, u *Unit, reason string) error {
+	request, err := s.lockRequest(tx, u.ID)
+	if err != nil {
+		return err
+	}
+	switch isPlanned, err := hasOpenPlan(tx, u.ID); {
+	case err != nil:
+		return err
+	case isPlanned:
+		return ErrPlanExists
+	case request.RequestedAt == nil && request.DeferralReason == reason:
+		return nil
+	}
+	request.DeferredAt = new(s.Now())
+	request.DeferredBy = caller.ID
+	request.DeferralReason = reason
+	if err := storeAnswered(tx, request); err != nil {
+		return err
+	}
+	const news = "装电梯的事，社区暂不办理"
+	message := messages.Notification{Kind: "lift", AboutType: "unit", AboutID: u.ID, PushText: news,
+		Text: news + "\n" + u.Label + "。原因：" + reason + "\n情况变了，可以再提。"}
+	if err := s.notifyNeighbours(tx, ownersOfUnit, u.ID, message); err != nil {
+		return err
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.PlanLifts, u.auditedEstate(), "defer_lift", u.Label+"："+reason)
 }

@@ -146,10 +146,15 @@ func TestADeferralEndsTheTaskUntilAnOwnerAsksAgain(t *testing.T) {
 		const reason = "地下的燃气管线迁不了"
 		neighbour := w.owners[11]
 		w.wish(2, 3, 4, 5, 6)
-		w.ask(2).Has(`"asking_neighbours":true`)
+		askOnce := func() apitest.Answer {
+			return w.Do("POST", w.owners[2], "/api/v1/units/"+w.unit+"/lift-campaigns", nil,
+				"Idempotency-Key", "01k7g3m9q2v8x4c6b5n0r1t7wz").Want(200)
+		}
+		askOnce().Has(`"asking_neighbours":true`)
 		w.deferFor(" ").Want(422)
 		w.deferFor(reason).Want(204)
 		w.deferFor(reason).Want(204)
+		askOnce() // a phone that got no answer sends its request again
 		w.wantMessages(neighbour, 2, 0)
 		w.Get(neighbour, "/api/v1/inbox").Has(reason)
 		w.Get(neighbour, homeScreen).Has(`"lift_deferred":true`)
