@@ -37,12 +37,7 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 		if err != nil {
 			return err
 		}
-		compensations, err := h.listCompensationSteps(ctx, variants, home)
-		if err != nil {
-			return err
-		}
-		body.Next = slices.Concat(body.Next, question, compensations)
-		body.planNews = append(body.planNews, listPlanNews(variants, home)...)
+		body.Next = append(body.Next, question...)
 		for _, v := range variants {
 			home.LiftPlans = append(home.LiftPlans, newPlanTitle(v))
 			steps, err := h.listLiftSteps(ctx, v, home)
@@ -51,6 +46,12 @@ func (h *handlers) addLiftPlans(ctx context.Context, r homeReader, body *homeBod
 			}
 			body.Next = append(body.Next, steps...)
 		}
+		compensations, err := h.listCompensationSteps(ctx, variants, home)
+		if err != nil {
+			return err
+		}
+		body.Next = append(body.Next, compensations...)
+		body.planNews = append(body.planNews, listPlanNews(variants, home)...)
 	}
 	return nil
 }

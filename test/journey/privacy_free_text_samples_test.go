@@ -17,6 +17,7 @@ var journeysWithPersonalTexts = []func(*testing.T){
 	sendTextsOfAnAssembly,
 	sendTextsAboutHomes,
 	sendTextsAboutLiftsAndMoney,
+	TestABuyerIsAskedAnewAboutTheCompensation,
 	sendTextsOfCases,
 	sendTextsOfANeighbour,
 	sendTextsOfAnAnonymousPaper,

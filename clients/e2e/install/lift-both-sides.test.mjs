@@ -264,7 +264,8 @@ async function answerObjection({ page, next }, owner) {
   await press(page.getByLabel('继续办理').getByRole('link', { name: /^回到/ }))
   await owner.begin('去说一声', 'answer')
   await owner.reads(ANSWER, 'answer')
-  await owner.tap('办好了，满意')
+  await owner.sees('这个答复您接受吗？')
+  await owner.tap('接受')
   await owner.tap('提交')
   await owner.sees('一步一步')
 }

@@ -20,7 +20,7 @@ import MergedReport from './MergedReport.vue'
 import OutwardNote from './OutwardNote.vue'
 import ReporterHomes from './ReporterHomes.vue'
 import ReportFiles from './ReportFiles.vue'
-import { isByStaff, isOpen, isUnassigned, isUnresolved, sayHidden, stepsFor, stepWords, type Case, type Step } from './steps'
+import { isByStaff, isOpen, isUnassigned, isUnresolved, sayHidden, sayOutcome, stepsFor, stepWords, type Case, type Step } from './steps'
 import StepForm from './StepForm.vue'
 import UncheckedNote from './UncheckedNote.vue'
 import UntoldNote from './UntoldNote.vue'
@@ -146,7 +146,7 @@ async function changed() {
         </p>
         <p v-if="c.street_only && !offer?.next" class="told">{{ c.street_only }}，由街道安排办理。</p>
         <p v-if="isSharedWithStreet" class="told ok">这一件在街道的待办里，街道尚未派单。社区能办的，可以直接答复；不答复的，由街道安排。</p>
-        <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ c.resolved ? '已解决' : '未解决' }}</p>
+        <p v-if="c.resolved !== undefined" class="told">居民的评价：{{ c.stars ? c.stars + '星，' : '' }}{{ sayOutcome(c, c.resolved) }}</p>
         <p v-if="c.robot_note" class="told">{{ c.robot_note }}</p>
         <div class="term">
           <div v-if="running">

@@ -14,7 +14,7 @@ import CategoryChoice from './CategoryChoice.vue'
 import DangerChoice from './DangerChoice.vue'
 import OutwardFields from './OutwardFields.vue'
 import ReporterPhone from './ReporterPhone.vue'
-import { isLeadOnPaper, stepWords, type Act, type Case, type Step } from './steps'
+import { isLeadOnPaper, sayOutcome, stepWords, type Act, type Case, type Step } from './steps'
 
 // One step of a case, written where the case stands.
 const props = defineProps<{ case: Case; step: Exclude<Step, 'absorb'>; mergedId?: string }>() // with mergedId, a message goes to that case's reporter
@@ -99,8 +99,8 @@ const take = useAction(async (more: Act = {}) => {
     <label v-if="words.needs === 'reason'">为什么不予受理，居民会看到
       <select v-model="form.reason" required><option v-for="(label, code) in CODES.refusal_reason" :key="code" :value="code">{{ label }}</option></select>
     </label>
-    <label v-if="words.needs === 'result'">回访结果
-      <select v-model="form.result" required><option value="resolved">已解决</option><option value="unresolved">未解决</option><option value="unreached">没有联系上</option></select>
+    <label v-if="words.needs === 'result'">{{ props.case.lift_plan_id ? '回访结果（请问：这个答复您接受吗）' : '回访结果' }}
+      <select v-model="form.result" required><option value="resolved">{{ sayOutcome(props.case, true) }}</option><option value="unresolved">{{ sayOutcome(props.case, false) }}</option><option value="unreached">没有联系上</option></select>
     </label>
     <DangerChoice v-if="sorts || words.needs === 'danger'" v-model="form.danger" :none="!sorts ? undefined : props.case.danger ? '不变：' + CODES.danger[props.case.danger] : props.case.unchecked ? '暂不确认' : '不是险情'" />
     <p v-if="mayBeComplex" class="ticks tell">

@@ -118,3 +118,9 @@ export function doneWords(step: Schema['CaseStep']): string {
   const typist = step.typed_office ? `（${[step.typed_office, step.typed_by?.name].filter(Boolean).join(' ')}代录）` : ''
   return office + CODES.complaint_step[step.step] + typist + (step.withdrawn_at ? '（已撤回）' : '')
 }
+
+/** Whether a case is resolved or, of a concern about a lift, whether its answer is accepted. */
+export function sayOutcome(c: Pick<Case, 'lift_plan_id'>, isResolved: boolean): string {
+  if (c.lift_plan_id) return isResolved ? '接受答复' : '不接受答复'
+  return isResolved ? '已解决' : '未解决'
+}

@@ -11,29 +11,37 @@ import YuanField from '../parts/YuanField.vue'
 import { dateOf, yuan } from '../words'
 import { SOURCES, type Purpose, type Source } from './purpose'
 
-const props = defineProps<{ purpose: Purpose; collections?: Collection[]; payable: Record<string, number> }>()
+const props = defineProps<{
+  purpose: Purpose
+  collections?: Collection[]
+  payable: Record<string, number>
+  compensated?: { id: string; label: string; fen: number } // the home whose compensation is paid, and what is open
+}>()
 const emit = defineEmits<{ close: []; stored: [] }>()
 const { in_kind: _, ...MONEY_SOURCES } = SOURCES
 const held = (Object.keys(SOURCES) as Source[]).filter((source) => props.payable[source])
 const onlySource = (held.length === 1 ? held[0] : '') as Source // among several, the clerk chooses
 const form = reactive({ amount_fen: 0, paid_on: dateOf(), payee: '', reference: '', note: '', collection_id: '', source: onlySource })
+const { id: compensatedId, label: compensatedHome, fen: compensation } = props.compensated ?? {}
+if (compensation) Object.assign(form, { amount_fen: compensation, payee: compensatedHome + '业主', note: '低层住户补偿' })
 const files = ref<File[]>([])
 const warning = ref('') // that the clerk has been shown
 watch(() => [form.amount_fen, form.source, form.collection_id], () => (warning.value = ''))
 
 async function store() {
+  const body = { ...form, purpose: props.purpose, compensated_id: compensatedId }
   const params = { query: { dry_run: true } }
-  const { warnings = [] } = await want(api.POST('/api/v1/staff/expenses', { params, body: { ...form, purpose: props.purpose } }))
+  const { warnings = [] } = await want(api.POST('/api/v1/staff/expenses', { params, body }))
   const shown = warning.value
   warning.value = warnings.map((w) => w.message).join('')
   if (warning.value && warning.value !== shown) throw new Refusal(409, '', '尚未登记：这笔支出须先核实。')
-  await want(api.POST('/api/v1/staff/expenses', { body: { ...form, purpose: props.purpose, file_ids: await uploadFiles(files.value) } }))
+  await want(api.POST('/api/v1/staff/expenses', { body: { ...body, file_ids: await uploadFiles(files.value) } }))
   emit('stored')
 }
 </script>
 
 <template>
-  <FormDialog title="登记支出" deed="登记" :keep="form" :run="store" @close="$emit('close')">
+  <FormDialog :title="compensated ? '登记已付的补偿：' + compensated.label : '登记支出'" deed="登记" :keep="form" :keep-for="compensatedId" :run="store" @close="$emit('close')">
     <YuanField v-model="form.amount_fen" label="金额" required />
     <DateField v-model="form.paid_on" label="日期" required />
     <label>收款方<input v-model="form.payee" required maxlength="100" /></label>

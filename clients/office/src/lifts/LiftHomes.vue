@@ -10,6 +10,7 @@ import OwnerPhones from '../registry/OwnerPhones.vue'
 import RevealPurpose from '../registry/RevealPurpose.vue'
 import { CODES, fullDay, yuan } from '../words'
 import AnswerNote from './AnswerNote.vue'
+import CompensationCell from './CompensationCell.vue'
 import { billOf, describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
 import type { Home, Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
@@ -59,7 +60,6 @@ const sums = computed(() => {
   } else if (props.isFull || isSigning.value) {
     if (props.isFull) columns.push({ head: '补贴到了退回', fenOf: (row) => row.state?.back_fen })
     columns.push({ head: '年运行费', fenOf: (row) => row.state?.yearly_fen })
-    columns.push({ head: '获得补偿', fenOf: (row) => row.state?.compensation_fen })
   }
   const others = props.page?.variants.items.filter((variant) => variant.id !== props.page?.plan.id) ?? []
   for (const { title, shares } of props.isFull || props.page?.way.stage === 'plan' ? others : []) {
@@ -82,6 +82,18 @@ const counts = computed(() =>
     .filter(({ code, n }) => n || code !== 'neutral')
     .map(({ words, n }) => `${words} ${n}`)
     .join(' · '),
+)
+/** A compensation takes the columns after the share, or a second line if the home needs them. */
+function isOnlyCompensated(row: Row): boolean {
+  const hasSaid = showsAnswers.value && !!row.intent
+  const hasSums = !!dueOf(row) || !!row.received_fen || sums.value.some((column) => column.fenOf(row))
+  return !!row.compensation && !row.state?.occupied && !hasSaid && !hasSums
+}
+const hasSecondLine = (row: Row): boolean => !!row.compensation && !isOnlyCompensated(row)
+const countLines = (homes: Row[]): number => homes.length + homes.filter(hasSecondLine).length
+const laterColumns = computed(
+  () =>
+    Number(showsAnswers.value) + Object.keys(papers.value).length + sums.value.length + (showsPayments.value ? 2 : 0),
 )
 function tagOf({ label }: Row): string {
   if (props.objections?.some((o) => isStanding(o) && o.label === label)) return '有异议'
@@ -120,49 +132,62 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
         </tr>
       </thead>
       <tbody v-for="floor in groupByFloor(rows)" :key="floor.name">
-        <tr v-for="(row, n) in floor.homes" :key="row.property_id" :class="{ chosen: row.property_id === chosen }">
-          <th v-if="!n && showsFloors" :rowspan="floor.homes.length" :class="{ amber: row.floor === null }">
-            {{ floor.name }}
-          </th>
-          <td>
-            <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
-            <span v-if="page?.organiser?.confirmed && page.organiser.property_id === row.property_id" class="tag">
-              牵头人
-            </span>
-            <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>
-            <span v-if="row.said_paid_on" class="tag wait" :title="fullDay(row.said_paid_on)">说已交</span>
-            <OwnerPhones v-if="!isFull" :home-id="row.property_id" />
-          </td>
-          <td v-if="page && dueOf(row)" class="n">{{ write(dueOf(row)) }}</td>
-          <td v-else-if="page" class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
-          <td v-if="showsAnswers" class="answer">
-            <span :class="{ 'met-w': row.answer === 'willing', soft: row.answer === 'none' }">
-              {{ isUnasked(row) ? '不用回答' : CODES.lift_answer[row.answer] }}
-            </span>
-            <small class="soft">{{ describeAnswer(row) }}</small>
-            <AnswerNote v-if="page" :row="row" :plan="page.plan" @stored="$emit('changed')" />
-          </td>
-          <td v-for="(_, kind) in papers" :key="kind">
-            <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
-              <LineIcon v-if="words.startsWith('已签') && !showsPayments" class="met-w" name="check" />
-              <span :class="{ soft: words === '不用签', amber: words === '表示不签' }">{{ words }}</span>
-              <small v-if="day && (isFull || (!showsPayments && !showsAnswers))" class="soft">{{ fullDay(day) }}</small>
-              <FileLinks v-if="!showsPayments" :paths="scansOf(row, kind)" words="扫描件" />
+        <template v-for="(row, n) in floor.homes" :key="row.property_id">
+          <tr :class="{ chosen: row.property_id === chosen }">
+            <th v-if="!n && showsFloors" :rowspan="countLines(floor.homes)" :class="{ amber: row.floor === null }">
+              {{ floor.name }}
+            </th>
+            <td>
+              <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
+              <span v-if="page?.organiser?.confirmed && page.organiser.property_id === row.property_id" class="tag">
+                牵头人
+              </span>
+              <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>
+              <span v-if="row.said_paid_on" class="tag wait" :title="fullDay(row.said_paid_on)">说已交</span>
+              <OwnerPhones v-if="!isFull" :home-id="row.property_id" />
+            </td>
+            <td v-if="page && dueOf(row)" class="n">{{ write(dueOf(row)) }}</td>
+            <td v-else-if="page" class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
+            <td v-if="page && isOnlyCompensated(row)" :colspan="laterColumns">
+              <CompensationCell :home="row" :page="page" @changed="$emit('changed')" />
+            </td>
+            <template v-else>
+              <td v-if="showsAnswers" class="answer">
+                <span :class="{ 'met-w': row.answer === 'willing', soft: row.answer === 'none' }">
+                  {{ isUnasked(row) ? '不用回答' : CODES.lift_answer[row.answer] }}
+                </span>
+                <small class="soft">{{ describeAnswer(row) }}</small>
+                <AnswerNote v-if="page" :row="row" :plan="page.plan" @stored="$emit('changed')" />
+              </td>
+              <td v-for="(_, kind) in papers" :key="kind">
+                <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
+                  <LineIcon v-if="words.startsWith('已签') && !showsPayments" class="met-w" name="check" />
+                  <span :class="{ soft: words === '不用签', amber: words === '表示不签' }">{{ words }}</span>
+                  <small v-if="day && (isFull || (!showsPayments && !showsAnswers))" class="soft">{{
+                    fullDay(day)
+                  }}</small>
+                  <FileLinks v-if="!showsPayments" :paths="scansOf(row, kind)" words="扫描件" />
+                </template>
+              </td>
+              <td v-if="showsPayments && row.asked_fen && !row.open_fen" class="n met-w">
+                <LineIcon name="check" /> {{ write(row.received_fen) }}
+              </td>
+              <td v-else-if="showsPayments" class="n">
+                {{ row.received_fen ? write(row.received_fen) : row.due ? '—' : '' }}
+              </td>
+              <td v-for="({ fenOf, isAmber }, i) in sums" :key="i" class="n" :class="{ amber: isAmber }">
+                {{ fenOf(row) ? write(fenOf(row)!) : '' }}
+              </td>
+              <td v-if="showsPayments" class="n">
+                <RefundCell :row="row" :pledges="pledges ?? []" @refund="$emit('refund', $event)" />
+              </td>
             </template>
-          </td>
-          <td v-if="showsPayments && row.asked_fen && !row.open_fen" class="n met-w">
-            <LineIcon name="check" /> {{ write(row.received_fen) }}
-          </td>
-          <td v-else-if="showsPayments" class="n">
-            {{ row.received_fen ? write(row.received_fen) : row.due ? '—' : '' }}
-          </td>
-          <td v-for="({ fenOf, isAmber }, i) in sums" :key="i" class="n" :class="{ amber: isAmber }">
-            {{ fenOf(row) ? write(fenOf(row)!) : '' }}
-          </td>
-          <td v-if="showsPayments" class="n">
-            <RefundCell :row="row" :pledges="pledges ?? []" @refund="$emit('refund', $event)" />
-          </td>
-        </tr>
+          </tr>
+          <tr v-if="page && hasSecondLine(row)">
+            <td colspan="2" />
+            <td :colspan="laterColumns"><CompensationCell :home="row" :page="page" @changed="$emit('changed')" /></td>
+          </tr>
+        </template>
       </tbody>
       <tfoot>
         <tr>

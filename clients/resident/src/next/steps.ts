@@ -3,6 +3,7 @@ import { idOf, listMatters, type OwnMatter } from '../answers/matters'
 import type { Schema } from '../api/call'
 import type { IconName } from '../parts/icons'
 import { readStored } from '../platform/store'
+import { wasOpened } from '../use/visits'
 import { dated, daysAhead, until } from '../words/dates'
 
 export type Step = Schema['ResidentNextStep'] & { request?: string } // the pending request through which she answers
@@ -14,6 +15,8 @@ const places: Record<string, { page: string; icon: IconName }> = {
   vote: { page: 'motion/detail', icon: 'vote' },
   help_vote: { page: 'motion/detail', icon: 'vote' },
   answer_share: { page: 'lift/wish', icon: 'arrowUpDown' },
+  answer_compensation: { page: 'lift/consent', icon: 'arrowUpDown' },
+  read_plan: { page: 'lift/share', icon: 'arrowUpDown' },
   consent: { page: 'lift/consent', icon: 'arrowUpDown' },
   sign: { page: 'lift/sign', icon: 'arrowUpDown' },
   pay: { page: 'lift/pay', icon: 'wallet' },
@@ -38,6 +41,7 @@ export const listParams = (step: Step): Record<string, string | undefined> => ({
   id: step.target_id,
   home: step.property_id,
   request: step.request,
+  about: step.code === 'answer_compensation' ? 'compensation' : undefined,
 })
 
 const toStep = ({ request, matter }: OwnMatter): Step => ({
@@ -51,9 +55,15 @@ const toStep = ({ request, matter }: OwnMatter): Step => ({
   request: request.id,
 })
 
-/** listSteps leaves out a roll that she found right, which only this phone knows. An old stored answer has no steps. */
+/** isDone reports what only this phone knows yet: that she found a roll right, or has opened a plan. */
+function isDone({ code, target_id: id }: Step, home: Schema['ResidentHomeBody']): boolean {
+  if (code === 'read_plan') return !!home.unread_messages?.some((m) => m.about.id === id && wasOpened(m))
+  return code === 'check_roll' && !!readStored('checked.' + id)
+}
+
+/** listSteps leaves out what is done. An old stored answer has no steps. */
 export function listSteps(home?: Schema['ResidentHomeBody']): Step[] {
-  const own = home?.next?.filter((step) => step.code !== 'check_roll' || !readStored('checked.' + step.target_id)) ?? []
+  const own = home?.next?.filter((step) => !isDone(step, home)) ?? []
   const named = home?.homes.filter((request) => !request.needs_name) ?? []
   return [...own, ...listMatters(named, 'unanswered').map(toStep)]
 }

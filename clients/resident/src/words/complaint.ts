@@ -34,6 +34,8 @@ const steps: Record<string, (office: string, who: string) => string> = {
   'withdraw-answer': () => '原来的答复不算，接着办',
 }
 
+const concernSteps: Record<string, string> = { reopen: '您不接受答复，重新办', rate: '您说了接不接受' }
+
 const speaks = ['contact', 'answer', 'extend', 'decide-extension', 'refuse', 'lift-danger', 'message', 'transfer', 'unmerge', 'split', 'withdraw-answer'] // steps whose words are meant for the person
 
 export interface Event {
@@ -48,7 +50,16 @@ export interface Event {
 export const summaryMark = '工作人员记的'
 
 /** matterOf names a case in the question whether it is done: in her own words, unless she only tapped 我也遇到. */
-export const matterOf = (c: Case): string => c.subject ?? (c.joined ? '您也遇到的事' : '您反映的事')
+const matterOf = (c: Case): string => c.subject ?? (c.joined ? '您也遇到的事' : '您反映的事')
+
+export type Verdict = 'good' | 'fair' | 'bad'
+const REPAIR = { good: '办好了，满意', fair: '办好了，不太满意', bad: '没办好', why: '哪里没好' }
+const CONCERN = { good: '接受', fair: '接受，但不太满意', bad: '不接受', why: '为什么不接受' }
+
+/** verdictsOf returns what she can say of an answer. A concern about a lift asks for no repair. */
+export const verdictsOf = (c?: Listed): Record<Verdict | 'why', string> => (c?.lift_plan_id ? CONCERN : REPAIR)
+
+export const askVerdict = (c: Case): string => (c.lift_plan_id ? '这个答复您接受吗？' : `${matterOf(c)}，办好了吗？`)
 
 function sayFiling(c: Case, isSplitOff: boolean): string {
   if (c.joined) return `邻居反映了${c.category_label}，您也遇到了`
@@ -84,9 +95,9 @@ export function eventsOf(c: Case): Event[] {
       if (s.step === 'assign' && isUndone(c, i)) return []
       if (isOwnVerdict(s)) {
         const verdict = s === findVerdict(c) ? '' : [s.step === 'rate' && s.detail, s.text].filter(Boolean).join('。')
-        return { at: s.at, words: steps[s.step]('', '您'), verdict }
+        return { at: s.at, words: (c.lift_plan_id ? concernSteps[s.step] : undefined) ?? steps[s.step]('', '您'), verdict }
       }
-      if (s.step === 'reopen' && c.progress) return { at: s.at, words: '有人说没办好，重新办' }
+      if (s.step === 'reopen' && c.progress) return { at: s.at, words: `有人说${verdictsOf(c).bad}，重新办` }
       if (s.step === 'lift-danger' && s.by === 'resident') return { at: s.at, words: '已经没事了，改成按平常的事办' }
       const words = steps[s.step]?.(s.assigned_to || s.department || progressOf(c).department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again
@@ -113,9 +124,10 @@ export function picturesOf(c: Case): { path: string; caption: string }[] {
 /** ownRatingOf is what she said of the latest answer. Her rating of a neighbour's case stands in no step. */
 export function ownRatingOf(c: Case): string {
   const step = findVerdict(c)
-  if (step?.step === 'reopen') return '您说：没办好' + (step.text === '没办好' ? '' : '。' + step.text)
+  const { good, fair, bad } = verdictsOf(c)
+  if (step?.step === 'reopen') return '您说：' + bad + (step.text === '没办好' ? '' : '。' + step.text)
   if (!(step || c.joined) || c.resolved === undefined) return ''
-  const verdict = !c.resolved ? '没办好' : c.stars && c.stars < 4 ? '办好了，不太满意' : '办好了，满意'
+  const verdict = !c.resolved ? bad : c.stars && c.stars < 4 ? fair : good
   return `您说：${verdict}` + (c.rating_text ? '。' + c.rating_text : '')
 }
 

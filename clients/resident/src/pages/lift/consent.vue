@@ -1,18 +1,29 @@
 <script setup lang="ts">
 // Whether an owner lets the lift occupy the home's own part. The answer holds for one version and can be changed.
-import { computed, ref } from 'vue'
+// The page also asks about her compensation: with about=compensation, or if no consent is open.
+import { computed, ref, watch } from 'vue'
 import AgreementScreen from '../../parts/AgreementScreen.vue'
 import Opening from '../../parts/Opening.vue'
 import { go } from '../../platform/navigate'
+import { onPageLoad } from '../../platform/params'
 import { useAgreement } from '../../use/agreement'
 import { sumToPay } from '../../words/advance'
 import { liftSuspended, sayEnded, whyNothingToPay } from '../../words/liftsteps'
+import CompensationQuestion from './CompensationQuestion.vue'
 
 const title = '加装电梯'
 const changing = ref(false)
 const { params, mine, isRevised, write, ask, failed, refresh } = useAgreement('consent', (consent) => {
   if (mine.value) mine.value.consent = consent
   changing.value = false
+})
+const about = ref<string>()
+onPageLoad((page) => (about.value = page.about))
+// A message names no subject. The choice is made once, so that an answer does not change the screen.
+watch(mine, (own) => {
+  const isCompensationOpen = !!own?.consent && own.compensation?.answer === 'unanswered'
+  const isOnlyCompensated = !own?.occupied && !!own?.compensation_fen
+  if (own) about.value ??= isCompensationOpen || isOnlyCompensated ? 'compensation' : 'consent'
 })
 const sayAnswer = (accept: boolean): string => (accept ? '同意占用' : '不同意占用')
 const obstacle = computed(() => {
@@ -42,8 +53,14 @@ function answer(accept: boolean): void {
 }
 </script>
 <template>
+  <CompensationQuestion
+    v-if="mine && about === 'compensation'"
+    :mine="mine"
+    @answered="mine.compensation = $event"
+    @outdated="refresh"
+  />
   <AgreementScreen
-    v-if="mine"
+    v-else-if="mine"
     :title="title"
     :mine="mine"
     :write="write"

@@ -14,6 +14,7 @@ import { onPageLoad } from '../../platform/params'
 import { useLift, usePledges } from '../../use/lift'
 import { sayAdvanceSums, sumToPay, type OwnPart } from '../../words/advance'
 import { yuan } from '../../words/amounts'
+import { sayCompensationState } from '../../words/compensation'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { homesIn, linesOf } from '../../words/lift'
 import { isVoteOver, maySign, paysFirst, priceOf, sayAnswer, sayOwnPaper, sayStanding, whyNothingToPay } from '../../words/liftsteps'
@@ -79,8 +80,14 @@ const openAgreement = () => (mine.value!.agreement?.accept ? go('lift/sign', par
       <button v-if="!mine.shares_hidden" class="more" :aria-expanded="exact" @click="exact = !exact">{{ exact ? '收起算式' : '看算式 ›' }}</button>
     </view>
     <view class="paper list">
-      <ListRow v-if="mine.occupied && !mine.ended" head="电梯要占用您家的地方" :line="mine.consent ? '看您的回话' : '要房主同意'" @open="go('lift/consent', params)" />
-      <ListRow v-if="mine.compensation_fen" :head="`给您家补偿${yuan(mine.compensation_fen)}`" still />
+      <ListRow v-if="mine.occupied && !mine.ended" head="电梯要占用您家的地方" :line="mine.consent ? '看您的回话' : '要房主同意'" @open="go('lift/consent', { ...params, about: 'consent' })" />
+      <ListRow
+        v-if="mine.compensation_fen"
+        :head="`给您家补偿${yuan(mine.compensation_fen)}`"
+        :line="mine.compensation && !mine.ended ? sayCompensationState(mine.compensation) : ''"
+        :still="!mine.compensation || mine.ended"
+        @open="go('lift/consent', { ...params, about: 'compensation' })"
+      />
       <ListRow v-for="h in mine.other_homes" :key="h.id" :head="`换成${h.label}`" @open="replaceBy('lift/share', { id, home: h.id })" />
       <button v-for="v in others" :key="v.plan_id" class="row" @click="replaceBy('lift/share', { ...params, id: v.plan_id })">
         <view>

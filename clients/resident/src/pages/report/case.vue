@@ -25,16 +25,10 @@ import SendScreen from '../../report/SendScreen.vue'
 import { keepSeen, useQuery } from '../../use/query'
 import { report } from '../../use/report'
 import { useWrite } from '../../use/write'
-import { dueOf, eventsOf, headOf, isLate, isOpen, matterOf, mergedNote, ownRatingOf, picturesOf, questionOf, sayLacking, sayUrge, summaryMark, type Case } from '../../words/complaint'
+import { askVerdict, dueOf, eventsOf, headOf, isLate, isOpen, mergedNote, ownRatingOf, picturesOf, questionOf, sayLacking, sayUrge, summaryMark, verdictsOf, type Case, type Verdict } from '../../words/complaint'
 import { adviceFor, dangerOf } from '../../words/danger'
 import { moment } from '../../words/dates'
 
-type Verdict = 'good' | 'fair' | 'bad'
-const allVerdicts: { verdict: Verdict; label: string; note?: string }[] = [
-  { verdict: 'good', label: '办好了，满意' },
-  { verdict: 'fair', label: '办好了，不太满意' },
-  { verdict: 'bad', label: '没办好', note: '说一句哪里没好，会重新办' },
-]
 const id = ref('')
 const fresh = ref(false) // just handed in: behind it lies the empty form
 const verdict = ref<Verdict>()
@@ -76,9 +70,9 @@ const rating = computed(() => (data.value ? ownRatingOf(data.value) : ''))
 const mayRate = computed(() => !!data.value?.allowed.includes('rate'))
 const mayReopen = computed(() => !!data.value?.allowed.includes('reopen'))
 const asks = computed(() => mayRate.value || (mayReopen.value && verdict.value === 'bad'))
-const verdicts = computed(() => allVerdicts.filter((v) => mayRate.value || v.verdict === 'bad'))
-const label = computed(() => allVerdicts.find((v) => v.verdict === verdict.value)?.label)
-const matter = computed(() => data.value && matterOf(data.value))
+const labels = computed(() => verdictsOf(data.value))
+const verdicts = computed((): Verdict[] => (mayRate.value ? ['good', 'fair', 'bad'] : ['bad']))
+const label = computed(() => verdict.value && labels.value[verdict.value])
 const summary = computed(() => (data.value?.summary ? `${summaryMark}：${data.value.summary}` : ''))
 const number = computed(() => data.value?.number.replace(/(\d{3})(?=\d)/g, '$1 '))
 const { running, refused, refusedCode, held, submit, again } = useWrite(() => 'rating.' + ownId.value, showUpdated)
@@ -163,29 +157,29 @@ function reportAnew() {
     v-else-if="data && asks"
     :title="title"
     :who="'编号 ' + number"
-    :aloud="[`${matter}，办好了吗？`, said?.said ?? '', ...verdicts.map((v) => v.label), summary]"
+    :aloud="[askVerdict(data), said?.said ?? '', ...verdicts.map((v) => labels[v]), summary]"
     :after="!label"
     :inner="!mayRate"
     @back="verdict = undefined"
   >
-    <view class="ask">{{ matter }}，办好了吗？</view>
+    <view class="ask">{{ askVerdict(data) }}</view>
     <view class="answers-first">
       <view v-if="said" class="paper">
         <view class="small">{{ said.by }}说</view>
         <view class="quote">{{ said.said }}</view>
       </view>
       <view>
-        <ChoiceButton v-for="v in verdicts" :key="v.verdict" :label="v.label" :note="mayReopen ? v.note : ''" :on="verdict === v.verdict" @choose="verdict = v.verdict" />
+        <ChoiceButton v-for="v in verdicts" :key="v" :label="labels[v]" :note="mayReopen && v === 'bad' ? `说一句${labels.why}，会重新办` : ''" :on="verdict === v" @choose="verdict = v" />
       </view>
     </view>
     <view v-if="verdict === 'bad'" class="field">
       <textarea
         v-model="why"
         class="input words"
-        aria-label="哪里没好"
+        :aria-label="labels.why"
         :maxlength="500"
         placeholder-class="hint"
-        placeholder="哪里没好"
+        :placeholder="labels.why"
       />
     </view>
     <view v-if="data.joined" class="lead">{{ what }}</view>
@@ -221,7 +215,7 @@ function reportAnew() {
       <view class="quote">{{ said.said }}</view>
     </view>
     <view v-if="rating" class="lead plain">{{ rating }}</view>
-    <button v-if="mayReopen" class="more" @click="verdict = 'bad'">没办好，请重新办 ›</button>
+    <button v-if="mayReopen" class="more" @click="verdict = 'bad'">{{ labels.bad }}，请重新办 ›</button>
     <button v-else-if="onlyRated" class="more" @click="reportAnew">还要人来办，另外反映 ›</button>
     <FileGallery :files="pictures" />
     <view v-if="related.length" class="paper list">
