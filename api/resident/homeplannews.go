@@ -8,13 +8,14 @@ import (
 	"gongdi/service/reporting"
 )
 
-// listPlanNews returns the step that shows a plan before its vote to an owner who pays nothing, and whom no question
-// about a share leads there. See addPlanNews.
+// listPlanNews returns the steps that show a stairwell's plans before their vote to an owner who pays under none of
+// them, and whom no question about a share leads there. See addPlanNews.
 func listPlanNews(variants []reporting.LiftVariant, home *placedHome) (steps []nextStep) {
 	for _, v := range variants {
-		own := v.Plan.Share(home.PropertyID)
-		pays := own != nil && own.Pays()
-		if home.Relation == model.RelationOwner && v.IsBeforeVote && !v.HasEnded() && !pays {
+		if own := v.Plan.Share(home.PropertyID); own != nil && own.Pays() && !v.HasEnded() {
+			return nil
+		}
+		if home.Relation == model.RelationOwner && v.IsBeforeVote && !v.HasEnded() {
 			steps = append(steps, nextStep{Code: stepReadPlan, Title: "装电梯有方案了，您家不用出钱", Topic: "加装电梯",
 				Detail: v.Plan.As.Title, Button: "去看方案", TargetID: v.Plan.Plan.ID, PropertyID: home.PropertyID})
 		}

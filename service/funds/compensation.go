@@ -14,7 +14,7 @@ import (
 var ErrAboveCompensation = fault.New(fault.Conflict, "above_compensation", "连同已经登记的，超过了方案给这一户的补偿")
 
 const (
-	compensationsPaid = `SELECT compensated_id, SUM(amount) AS fen, MAX(on_date) AS last_on FROM vouchers
+	compensationsPaid = `SELECT compensated_id, SUM(amount) AS paid, MAX(on_date) AS last_on FROM vouchers
 WHERE purpose_type = 'lift' AND purpose_id = ? AND kind = 'expense' AND +stage IN ('entered', 'booked')
 AND compensated_id <> '' GROUP BY compensated_id`
 	compensationOffered = `SELECT COALESCE(MAX(s.compensation), 0) FROM lift_plans p
@@ -24,11 +24,12 @@ JOIN lift_shares s ON s.plan_id = p.id AND s.version = p.version WHERE p.id = ? 
 func sumPayouts(tx *gorm.DB, planID string) (map[string]lifts.Payout, error) {
 	rows, err := store.All[struct {
 		CompensatedID string
-		lifts.Payout
+		Paid          quantity.Fen
+		LastOn        quantity.Date
 	}](tx, "the compensations paid for lift plan "+planID, compensationsPaid, planID)
 	byHome := map[string]lifts.Payout{}
 	for _, row := range rows {
-		byHome[row.CompensatedID] = row.Payout
+		byHome[row.CompensatedID] = lifts.Payout{Fen: row.Paid, LastOn: row.LastOn}
 	}
 	return byHome, err
 }

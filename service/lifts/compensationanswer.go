@@ -201,7 +201,9 @@ func (s *Service) askCompensated(tx *gorm.DB, before, p *Plan) error {
 		if !isAwaited {
 			continue
 		}
-		if err := registry.SendToOwners(tx, c.PropertyID, newCompensationRequest(p, c), s.Now()); err != nil {
+		// An inbox shows only the newest message about a plan, so this one must follow the news of the version.
+		at := s.Now().Add(time.Millisecond)
+		if err := registry.SendToOwners(tx, c.PropertyID, newCompensationRequest(p, c), at); err != nil {
 			return err
 		}
 	}

@@ -20,6 +20,8 @@ func eachCompensatedLift(t *testing.T, test func(t *testing.T, l *compensatedLif
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		l := &compensatedLift{liftAccount: newPlannedLift(h, threeShares...)}
+		other := l.column("SELECT id FROM lift_plans WHERE id <> ?", l.plan)[0]
+		l.Post(l.clerk, lifts+"/"+other+"/withdraw", fields{"reason": "另选方案"}).Want(204)
 		l.owner = l.owners[5]
 		l.ground = l.home(5)
 		l.community = h.Staff(model.RoleCommunity, apitest.Street+"001")
@@ -183,7 +185,7 @@ func TestADeniedPaperOnCompensationIsNoAcceptance(t *testing.T) {
 		l.Get(l.community, l.at("/page")).Lacks(`"denied":true`)
 		l.Get(l.owner, homeScreen).Has("answer_compensation")
 
-		l.revertAtStreet(struck.Text("id"))
+		l.revertAtStreet(struck.Text("ending", "id"))
 		l.decideDoubt(l.clerk, l.wantDoubts("compensation denied")[0], "stands", l.paperPicture(t)).Want(200)
 		l.wantAnswer("accepted", 0)
 	})
