@@ -90,6 +90,9 @@ test('payments are typed in the next step, and a refund in its home’s row', as
   await click('退还：1栋1单元401')
   await send('登记')
   await rowOf(page, '401').getByText('退还待复核').waitFor()
+  // The same two people own every home, so an equal sum may be the same payment.
+  const other = page.getByRole('button', { name: '是另一笔，都要记' })
+  for (await seen.settled(); await other.count(); await seen.settled()) await other.first().click()
   await book(4)
 })
 
