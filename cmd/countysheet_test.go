@@ -13,6 +13,7 @@ import (
 //   - 纺织厂宿舍 asks 800 of nine homes. Five have paid that, and one 500.
 //   - A lift's homes share 450,000 less a subsidy of 100,000. One of 供电局家属院 has 43,235.29 less a refund of
 //     12,352.94. Its other cost 428,640, so its homes owe 328,640; of their 350,000, 8,585.89 are refunded so far.
+//   - The homes of 食品厂宿舍 advance the subsidy of a lift that costs 580,000, and 10,000 of compensation.
 //   - 临江花园 has 26 + 4 valid ballots. Of its ten cases five are open, and one is merged into an open one.
 //   - In each satisfaction survey, 11 + 12 of 33 homes are more than fairly satisfied.
 const demoSheet = `1|银行宿舍|36|已完成|业主表决/※线下登记|29/36户|通过|—|—|—|—|—|72.00|64.80|已完工|0|0|69.70%
@@ -26,11 +27,11 @@ const demoSheet = `1|银行宿舍|36|已完成|业主表决/※线下登记|29/3
 9|茶厂宿舍|12|意愿|意愿征询|未计票/参与1/12户|进行中|—|—|—|—|—|—|—|—|0|0|—
 10|运输公司宿舍|12|意愿|意愿征询|未计票/参与9/12户|进行中|—|—|—|—|—|—|—|—|0|0|—
 11|邮电局宿舍|20|意愿|问卷|18/20户|通过|—|—|—|—|—|—|—|—|0|0|—
-12|食品厂宿舍|28|摸底|—|—|尚未征询|—|—|—|—|—|—|—|—|0|0|—
+12|食品厂宿舍|28|摸底|—|—|尚未征询|—|—|1|590,000.00|0.00|—|—|—|0|0|—
 13|粮站大院|24|未开始|—|—|尚未征询|—|—|—|—|—|—|—|—|1|0|—
 14|锅炉厂宿舍|14|已终止|意愿征询|11/14户|通过|—|—|—|—|—|—|—|—|0|0|—
 15|锦绣新苑|44|不符合条件|—|—|尚未征询|—|—|—|—|—|—|—|—|0|0|—
-合计（15个）||516||通过7个/未通过0个，进行中5个，尚无结论3个|||7,200.00|4,500.00|3|1,028,640.00|372,296.46|580.00|522.00|完工2个|20|12|69.70%`
+合计（15个）||516||通过7个/未通过0个，进行中5个，尚无结论3个|||7,200.00|4,500.00|4|1,618,640.00|372,296.46|580.00|522.00|完工2个|20|12|69.70%`
 
 // checkCountySheet compares the 进展表 of the freshly seeded demo with demoSheet.
 func (c *clerk) checkCountySheet() {
