@@ -121,7 +121,10 @@ func (s *Service) NewStrikeEvent() endings.Event {
 		PrepareRevert: func(r *endings.Run) error { return s.Registry.LockHome(r.Tx, r.PageID) },
 		Consequences:  []endings.Consequence{s.newConsequence(s.strikeAll)},
 		Columns:       "binding_id",
-		Unaffected:    map[string]string{"ending the request left a task for each accepted one": "waiting_answers"},
+		Unaffected: map[string]string{
+			"ending the request left a task for each accepted one": "waiting_answers",
+			"it counts only while its binding does":                "lift_organisers",
+		},
 	}
 }
 

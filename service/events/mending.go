@@ -25,7 +25,8 @@ func (s *Services) verifyAndCorrectEvent() endings.Event {
 				return s.Registry.RequestChanged(r.Tx, r.SubjectID)
 			}},
 		},
-		Columns: "binding_id",
+		Columns:    "binding_id",
+		Unaffected: map[string]string{"it counts only while its binding does": "lift_organisers"},
 	}
 }
 

@@ -31,7 +31,7 @@ const confirming = useAction(() => decide(true))
     </span>
     <template v-if="mayDecide && organiser.confirmed">
       <DeedButton class="link" words="结束牵头" :title="`结束${organiser.name}的牵头`" :run="() => decide(false)">
-        本单元的业主会收到消息。牵头人不再看到各户的进度，交来的试算也不再显示。方案照常办理。
+        本单元业主可在“消息”里看到。牵头人不再看到各户的进度，交来的试算也不再显示。方案照常办理。
       </DeedButton>
     </template>
     <template v-else-if="mayDecide">
@@ -44,7 +44,7 @@ const confirming = useAction(() => decide(true))
         确认牵头人
       </button>
       <DeedButton class="link" words="不予确认" :title="`不请${organiser.name}牵头`" :run="() => decide(false)">
-        只有本人会收到消息。此后本单元的业主可以重新报名。
+        只有本人可在“消息”里看到。此后本单元的业主可以重新报名。
       </DeedButton>
     </template>
     <ActionNote :refused="confirming.refused.value" />

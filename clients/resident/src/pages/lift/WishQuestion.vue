@@ -76,7 +76,7 @@ function send(value: string): void {
 function invite(): void {
   showDialog({
     title: isRenewal.value ? '要再提一次装电梯吗？' : '要问问邻居想不想装吗？',
-    content: '还没说想法的房主会收到消息，里面没有您的名字。社区也会知道，请社区起草方案。',
+    content: '还没说想法的房主能在“消息”里看到，里面没有您的名字。社区也会知道，请社区起草方案。',
     confirm: isRenewal.value ? '再提一次' : '问问邻居',
     cancel: isRenewal.value ? '先不提' : '先不问',
     answered: (isSure) =>

@@ -59,7 +59,7 @@ function quit(): void {
     title: isWaiting.value ? '不报名了吗？' : '不当牵头人了吗？',
     content: isWaiting.value
       ? '以后还可以再报名。'
-      : '邻居会收到消息，您就看不到各家的进度了。您交的试算也不再显示。装电梯的事照常办。',
+      : '邻居在“消息”里能看到。您就看不到各家的进度了。您交的试算也不再显示。装电梯的事照常办。',
     confirm: isWaiting.value ? '不报名了' : '不当了',
     cancel: '再想想',
     answered: (isSure) => isSure && send('不再牵头', { volunteer: false }),
@@ -139,6 +139,6 @@ onPageLoad((params) => {
     :title="title"
     :who="lead.label"
     head="已经有邻居报名牵头了"
-    line="一个单元只有一位牵头人。社区确认以后，会告诉大家是谁。"
+    line="一个单元只有一位牵头人。社区确认以后，在这里能看到是谁。"
   />
 </template>
