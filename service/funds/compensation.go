@@ -14,22 +14,19 @@ import (
 var ErrAboveCompensation = fault.New(fault.Conflict, "above_compensation", "连同已经登记的，超过了方案给这一户的补偿")
 
 const (
-	compensationsPaid = `SELECT compensated_id, SUM(amount) AS paid, MAX(on_date) AS last_on FROM vouchers
+	compensationsPaid = `SELECT compensated_id, amount, on_date FROM vouchers
 WHERE purpose_type = 'lift' AND purpose_id = ? AND kind = 'expense' AND +stage IN ('entered', 'booked')
-AND compensated_id <> '' GROUP BY compensated_id`
+AND compensated_id <> ''`
 	compensationOffered = `SELECT COALESCE(MAX(s.compensation), 0) FROM lift_plans p
 JOIN lift_shares s ON s.plan_id = p.id AND s.version = p.version WHERE p.id = ? AND s.property_id = ?`
 )
 
 func sumPayouts(tx *gorm.DB, planID string) (map[string]lifts.Payout, error) {
-	rows, err := store.All[struct {
-		CompensatedID string
-		Paid          quantity.Fen
-		LastOn        quantity.Date
-	}](tx, "the compensations paid for lift plan "+planID, compensationsPaid, planID)
+	expenses, err := store.All[model.Voucher](tx, "the compensations of lift plan "+planID, compensationsPaid, planID)
 	byHome := map[string]lifts.Payout{}
-	for _, row := range rows {
-		byHome[row.CompensatedID] = lifts.Payout{Fen: row.Paid, LastOn: row.LastOn}
+	for _, v := range expenses {
+		paid := byHome[v.CompensatedID]
+		byHome[v.CompensatedID] = lifts.Payout{Fen: paid.Fen + v.Amount, LastOn: max(paid.LastOn, v.OnDate)}
 	}
 	return byHome, err
 }
