@@ -67,5 +67,7 @@ test('an owner who pays nothing and binds late finds the plan on her home screen
   await p.tap('去看方案')
   await p.sees('怎么算的')
   await p.go('home/index')
-  await p.sees('您现在不用做什么')
+  await p.sees('我们单元的电梯')
+  await p.settled()
+  assert.equal(await p.page.getByText('装电梯有方案了').count(), 0)
 })
