@@ -187,7 +187,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
             </template>
           </tr>
           <tr v-if="page && hasSecondLine(row)">
-            <td colspan="2" />
+            <td class="n" colspan="2" />
             <td :colspan="laterColumns"><CompensationCell :home="row" :page="page" @changed="$emit('changed')" /></td>
           </tr>
         </template>

@@ -29,7 +29,8 @@ function leave(isSent: boolean): void {
             placeholder="可以不写"
           />
         </view>
-        <view class="lead plain"><LineIcon name="eyeOff" />社区看得到，牵头人和邻居看不到</view>
+        <view class="lead plain"><LineIcon name="eyeOff" />社区看得到，</view>
+        <view>牵头人和邻居看不到</view>
       </view>
       <view class="dialog-buttons">
         <button class="do" @click="leave(true)">告诉社区：不接受</button>
