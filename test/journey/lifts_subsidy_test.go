@@ -96,7 +96,7 @@ func TestASettledLiftWaitsForTheSubsidyThatItsHomesAdvanced(t *testing.T) {
 		l.wantClosed()
 		l.wantNext("settlement", "await_subsidy", false)
 		certificate := printedWords(t, l.Get(l.clerk, pledges+"/"+l.pledges[1]+"/certificate.pdf"))
-		if !strings.Contains(certificate, "76,470.00元（扣除补贴") {
+		if !strings.Contains(certificate, "扣除补贴后的分摊额 76,470.00") {
 			t.Errorf("the housing fund's limit is not the net share: %s", certificate)
 		}
 
