@@ -81,6 +81,8 @@ type unitIntentsBody struct {
 	Mine     []liftbody.LiftIntentBody          `json:"mine" doc:"the intents (意愿摸底) of the caller's own homes, as far as the caller may read them"`
 	Campaign *time.Time                         `json:"campaign_started_at,omitempty"`
 
+	IsWithheld bool `json:"withheld,omitempty" example:"true" doc:"true if the counts are not shown because the caller is the stairwell's organiser"`
+
 	IsAsking bool          `json:"asking_neighbours" doc:"true if an owner has asked the neighbours, and neither a plan nor a deferral has followed"`
 	Deferral *liftDeferral `json:"deferral,omitempty" doc:"why the community drafts no plan for now (暂不办理); omitted after a new request or a plan"`
 }
@@ -97,7 +99,16 @@ func (h *handlers) listLiftIntents(ctx context.Context, ties []registry.BoundHom
 		return nil, err
 	}
 	body := unitIntentsBody{UnitID: path.UnitID, Homes: in.Homes, Least: lifts.MinAnswersShown, Shown: in.Shown()}
-	if in.Shown() {
+	if body.Shown {
+		// The organiser knocks on one door at a time, so a count that moves would disclose that home's answer.
+		organiser, err := h.Lifts.FindOrganiser(ctx, path.UnitID)
+		if err != nil {
+			return nil, err
+		}
+		body.IsWithheld = organiser.IsConfirmedAs(api.Caller(ctx).ID)
+		body.Shown = !body.IsWithheld
+	}
+	if body.Shown {
 		body.Answers, body.Counts = &in.Answers, api.Some(liftbody.LiftCounts(in))
 	}
 	for _, said := range slices.Concat(in.Said, in.Others) {

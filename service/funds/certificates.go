@@ -206,7 +206,7 @@ func readBookedVouchers(db *gorm.DB, of []PledgeView) (map[string][]model.Vouche
 func certifiedShare(state *planState, group []*contribution) quantity.Fen {
 	for _, c := range group {
 		if line := c.pledge.Standing.Settled; line != nil {
-			return line.committed() - c.pledge.Standing.Settlement.findOpenAdvance(line)
+			return c.pledge.Standing.Settlement.findNetPart(state.Plan, line)
 		}
 	}
 	home := group[0].pledge.PropertyID

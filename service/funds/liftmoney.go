@@ -163,7 +163,7 @@ func (a *LiftAccount) addPayAccount(m *lift.Money, ledgers []model.Ledger, chang
 // summarise returns the account's totals.
 func (a *LiftAccount) summarise() lift.Money {
 	m := lift.Money{IsBooked: a.Bookings > 0, Spent: sumFen(a.spent), Settlement: a.proposers}
-	m.Subsidy = sumSubsidy(a.toBasis(0))
+	m.Subsidy = sumSubsidy(a.state.Plan, a.toBasis(0))
 	if settled := a.Confirmed; settled != nil {
 		m.SettledOn = quantity.DateOf(*cmp.Or(settled.ConfirmedAt, &settled.ComputedAt))
 		m.IsOutdated = settled.Outdated || settled.IsReshared

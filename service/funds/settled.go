@@ -12,6 +12,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/settle"
+	"gongdi/service/lifts"
 )
 
 // ErrNothingToSettle means that a lift's final account (结算) cannot be drawn up, because its ledger has no booked
@@ -26,22 +27,6 @@ type Settlement struct {
 	Shares        quantity.Fen    // the sum of all signed shares
 	Because       OutdatedBecause // why the confirmed settlement is outdated; empty if it is not
 	IsReshared    bool            // the shares have changed since, for example because a home has joined
-}
-
-// findOpenAdvance returns how much of a home's part is a subsidy that it advances, because none had arrived when the
-// settlement was computed.
-func (s *Settlement) findOpenAdvance(line *SettledLine) quantity.Fen {
-	if sumSubsidy(s.Basis) > 0 {
-		return 0
-	}
-	return min(line.Advance, line.committed())
-}
-
-// sumSubsidy returns the treasury's money that a lift has received and not given back.
-func sumSubsidy(a settle.Account) quantity.Fen {
-	return slicex.Sum(a.Parties, func(p settle.Party) quantity.Fen {
-		return min(p.Received[string(model.Fiscal)], p.Money())
-	})
 }
 
 // SettledLine is the result of a lift's settlement (结算) for one home or outside contributor.
@@ -402,12 +387,13 @@ func (s *Service) readAdjustedAccount(tx *gorm.DB, of model.Purpose) (*LiftAccou
 
 // SettledBurden implements lifts.Pledges. It returns the total that the homes bear under a lift's current settlement
 // (结算), or nil if no settlement is in effect.
-func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error) {
+func (s *Service) SettledBurden(tx *gorm.DB, planID string) (*lifts.Burden, error) {
 	a, err := s.readAdjustedAccount(tx, liftOf(planID))
 	if a == nil || a.Current() == nil {
 		return nil, err
 	}
-	return &a.Confirmed.Result.Burden, nil
+	total := a.Confirmed.Result.Burden
+	return &lifts.Burden{Total: total, Net: total - a.Confirmed.sumOpenAdvances(a.state.Plan)}, nil
 }
 
 // sumPromised returns the pledged and paid sums of the account's valid pledges by source, and the number of those

@@ -14,7 +14,7 @@ func chooseEdition(t *model.LiftTerms) model.ClauseEdition {
 	if t.AdvancedBy == "" {
 		return model.OverrunEdition
 	}
-	return model.AdvanceEdition
+	return model.NewestEdition
 }
 
 // addAdvances divides the subsidy among the homes by their shares, if the terms say that they advance it. If the

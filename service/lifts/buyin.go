@@ -33,6 +33,9 @@ type Newcomers struct {
 	Judgment    string       `json:"judgment,omitempty" maxLength:"100" doc:"the court and case number of a judgment that sets the price in place of the paying homes' consent; printed on the agreement"`
 }
 
+// Burden is what the homes of a lift pay together. Net leaves out a subsidy that they only advance.
+type Burden struct{ Total, Net quantity.Fen }
+
 // JoiningEffect says what one home pays or gets back when further homes join a lift later (后加入). Pays is the rise in
 // the home's part of the cost, and Back is the fall.
 type JoiningEffect struct {
@@ -86,12 +89,12 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 	if err != nil {
 		return nil, 0, err
 	}
-	burden := *cmp.Or(settled, &present.As.ToShare)
+	burden := cmp.Or(settled, &Burden{Total: present.SumBills(), Net: present.As.ToShare})
 	if n.Price > 0 {
-		if n.Price >= burden {
+		if n.Price >= burden.Net {
 			return nil, 0, errPriceTooHigh
 		}
-		n.Price = shareForPrice(n.Price, present.As.ToShare, burden)
+		n.Price = shareForPrice(n.Price, present.As.ToShare, burden.Net)
 	}
 	next := *present
 	if next.As.Terms, err = joiningTerms(present, ids, n.Price); err != nil {
@@ -111,7 +114,7 @@ func (s *Service) admit(tx *gorm.DB, present *Plan, n Newcomers, at string) (*Pl
 		}
 	}
 	next.Shares, err = divideAsSigned(present, t, homes)
-	return &next, *cmp.Or(settled, new(present.SumBills())), err
+	return &next, burden.Total, err
 }
 
 // shareForPrice converts the price that a home pays to join a lift later (后加入) into the share to write in the lift
@@ -186,6 +189,6 @@ func (s *Service) SettledPart(ctx context.Context, p *Plan, propertyID string) (
 	if err != nil || burden == nil {
 		return nil, err
 	}
-	parts, err := apportionBy(*burden, p.Shares)
+	parts, err := apportionBy(burden.Total, p.Shares)
 	return new(parts[propertyID]), err
 }

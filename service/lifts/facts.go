@@ -65,8 +65,9 @@ func (s *State) addSignatures(f *lift.Facts) {
 			f.Signatures = append(f.Signatures, h.Paper.EnteredBy)
 		}
 	}
-	for _, h := range s.SignedVersion().Homes {
-		if h.Signed() {
+	signed := s.SignedVersion()
+	for _, h := range signed.Homes {
+		if h.Signed() && !signed.Plan.hasJoiner(h.Share.PropertyID) { // A later joining does not redate the agreement.
 			a.FirstSignedOn = quantity.Earliest(a.FirstSignedOn, h.Agreement.SignedOn)
 			a.LastSignedOn = max(a.LastSignedOn, h.Agreement.SignedOn)
 		}

@@ -61,7 +61,7 @@ type Pledges interface {
 	LockReceived(tx *gorm.DB, planID string) (quantity.Fen, error)
 	// SettledBurden returns the total that the homes pay for a lift according to its current final settlement (结算), or nil
 	// if there is none.
-	SettledBurden(tx *gorm.DB, planID string) (*quantity.Fen, error)
+	SettledBurden(tx *gorm.DB, planID string) (*Burden, error)
 	// ReadPayouts returns how far the compensations of a lift plan have been paid out.
 	ReadPayouts(tx *gorm.DB, planID string) (Payouts, error)
 	// EverReceivedFor returns the amount received for a lift plan, without deducting refunds.

@@ -169,9 +169,7 @@ func (s *Service) ConfirmOrganiser(ctx context.Context, caller model.Caller, u *
 		if err != nil {
 			return err
 		}
-		news := newOrganiserNews(u.ID, "装电梯有牵头人了", fmt.Sprintf("%s的牵头人是%s。牵头人看得到哪几户还没投票、签字、交钱，"+
-			"看不到各家想不想装、选了什么、说的理由和电话。牵头人不收钱。", u.Label, o.introduce()))
-		if err := s.notifyNeighbours(tx, ownersOfUnit, u.ID, news); err != nil {
+		if err := s.notifyNeighbours(tx, ownersOfUnit, u.ID, announceOrganiser(u, o)); err != nil {
 			return err
 		}
 		return s.auditOrganiser(ctx, tx, caller, u, o, "confirm_organiser")
@@ -197,6 +195,11 @@ func (s *Service) DismissOrganiser(ctx context.Context, caller model.Caller, u *
 		}
 		return s.auditOrganiser(ctx, tx, caller, u, o, "dismiss_organiser")
 	})
+}
+
+func announceOrganiser(u *Unit, o *Organiser) messages.Notification {
+	return newOrganiserNews(u.ID, "装电梯有牵头人了", fmt.Sprintf("%s的牵头人是%s。牵头人看得到哪几户还没投票、签字、交钱，"+
+		"看不到各家想不想装、选了什么、说的理由和电话。牵头人不收钱。", u.Label, o.introduce()))
 }
 
 func newOrganiserNews(unitID, headline, details string) messages.Notification {

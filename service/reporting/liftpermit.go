@@ -61,9 +61,6 @@ func (s *Service) WritePermit(ctx context.Context, caller model.Caller, p *model
 }
 
 func (s *Service) beginPermit(ctx context.Context, caller model.Caller, p *model.LiftPlan) (*permitFile, error) {
-	if !caller.Role.May(model.ExportResult) || !caller.Role.May(model.WriteNotices) {
-		return nil, fault.ErrForbidden
-	}
 	way, err := s.ReadLiftWay(ctx, p)
 	if err != nil {
 		return nil, err
@@ -120,7 +117,7 @@ func (f *permitFile) addResult(ctx context.Context, part *document.PermitPart) e
 
 func (f *permitFile) addAgreement(_ context.Context, part *document.PermitPart) error {
 	onPaper := slicex.Count(f.signed.Homes, func(h lifts.HomeState) bool { return h.HasSignedPaper() })
-	signed := fmt.Sprintf("出资的 %d 户都已签署", f.signed.CountSigned())
+	signed := fmt.Sprintf("出资的 %d 户都已签署", f.signed.CountSigned()) + f.describeConsents()
 	switch why := f.whyUnmet(model.GateAgreement); {
 	case f.paper.Withdrawn:
 		part.Mark(document.PermitIncomplete, "方案已经撤回，协议失效")
@@ -135,6 +132,22 @@ func (f *permitFile) addAgreement(_ context.Context, part *document.PermitPart) 
 		return err
 	}
 	return part.AddPaper(func(w io.Writer) error { return document.LiftSignatures(w, f.paper) })
+}
+
+// describeConsents names each home that has consented to the lift occupying part of it, which the signature sheet does
+// not show.
+func (f *permitFile) describeConsents() (text string) {
+	for _, h := range f.signed.Homes {
+		if !h.Share.Occupied || !h.Consents() {
+			continue
+		}
+		way := "书面"
+		if h.Consent.Channel == model.LiftByPhone {
+			way = "在手机上"
+		}
+		text += "；" + h.Share.Label + "于" + h.Consent.SignedOn.Words() + way + "同意占用其专有部分"
+	}
+	return text
 }
 
 func (f *permitFile) addStatement(ctx context.Context, part *document.PermitPart) error {

@@ -71,6 +71,18 @@ func TestAnOwnerVolunteersAndAClerkConfirmsHim(t *testing.T) {
 	})
 }
 
+func TestTheOrganiserReadsNoCountOfWishes(t *testing.T) {
+	eachLedStairwell(t, func(t *testing.T, w *ledStairwell) {
+		w.appoint(organiserRoom)
+		for _, room := range []string{"201", "202", "301", "302", "401"} {
+			w.Put(w.ownerOf(room), w.unitPath("/lift-intents/"+w.homeAt(room)), fields{"stance": "want", "will_pay": "yes"}).
+				Want(200)
+		}
+		w.Get(w.ownerOf("301"), w.unitPath("/lift-intents")).Want(200).Has(`"want":5`)
+		w.Get(w.ownerOf(organiserRoom), w.unitPath("/lift-intents")).Want(200).Has(`"counts":null`, `"answers":null`)
+	})
+}
+
 func TestAClerkDoesNotConfirmAVolunteerWhomSheHasNotSeen(t *testing.T) {
 	eachLedStairwell(t, func(_ *testing.T, w *ledStairwell) {
 		w.offer(organiserRoom, fields{"volunteer": true}).Want(200)

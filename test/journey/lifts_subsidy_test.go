@@ -24,9 +24,13 @@ func subsidisedTerms(advancer string) fields {
 	return terms
 }
 
-// newSubsidisedLift returns a lift with these terms in force. Its pledges begin with the second floor's.
-func newSubsidisedLift(h *apitest.App, terms fields) *liftAccount {
+// newSubsidisedLift returns a lift with these terms in force. Its pledges begin with the first that pays.
+// The homes in out do not take part.
+func newSubsidisedLift(h *apitest.App, terms fields, out ...int) *liftAccount {
 	l := newPlannedLift(h, 1)
+	for _, i := range out {
+		terms["households"] = append(terms["households"].([]any), fields{"property_id": l.home(i), "joins": false})
+	}
 	l.money.revise(terms)
 	l.votes(l.plan, l.owners, func(motion apitest.Answer) {
 		l.Put(l.clerk, l.at("/motion"), fields{"motion_id": motion.Text("id")}).Want(204)
@@ -167,14 +171,58 @@ func TestTheHousingFundPaysNoAdvance(t *testing.T) {
 func TestAHomeThatJoinsTakesItsPartOfTheAdvance(t *testing.T) {
 	t.Parallel()
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
-		l := newPlannedLift(h, 1)
-		terms := subsidisedTerms("homes")
-		terms["households"] = []any{fields{"property_id": l.home(1), "joins": false}}
-		l.money.revise(terms)
+		l := newSubsidisedLift(h, subsidisedTerms("homes"), 1)
 		quote := l.Get(l.clerk, l.at("/buy-in?property_ids="+l.home(1))).Want(200)
 		if quote.Number("items", 1, "pays_fen") != float64((netShares[1]+advances[1])*100) {
 			t.Errorf("the quote: %s", quote.Raw)
 		}
+		l.Post(l.clerk, l.at("/buy-in"), fields{"property_ids": []string{l.home(1)}}).Want(200)
+		l.Post(l.colleague, l.at("/revision/confirm"), nil).Want(200)
+		l.signShare(1, 3)
+		l.wantDunned(addUp(netShares, 1, advances)...)
+	})
+}
+
+func TestOtherFundsAndAFirstInstalmentAreNotTheWholeSubsidy(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		terms := subsidisedTerms("homes")
+		terms["cost_fen"] = 610_000_00
+		terms["other_fen"] = 20_000_00
+		l := newSubsidisedLift(h, terms)
+		l.pay(addUp(netShares, 1, advances)[1:]...)
+		l.subsidize(20_000)
+		l.Get(l.clerk, l.at("/way")).Want(200).Lacks("补贴到了")
+		l.spend("cash", 590_000)
+		l.spend("fiscal", 20_000)
+		l.subsidize(50_000)
+		l.Get(l.clerk, l.at("/way")).Want(200).Has("补贴已到账 50,000.00 元")
+		l.settle(0)
+		for _, pledge := range l.pledges {
+			due := int(l.Get(l.clerk, pledges+"/"+pledge).Want(200).Number("refund_due_fen"))
+			l.check(l.Post(l.clerk, pledges+"/"+pledge+"/refunds", l.entry(due, pledge)).Want(201)).Want(200)
+		}
+		l.Get(l.clerk, l.at("/way")).Want(200).Has("await_subsidy", "还垫着 150,000.00 元")
+	})
+}
+
+func TestAJoiningPriceIsNetOfTheSubsidyAlsoAfterASettlement(t *testing.T) {
+	t.Parallel()
+	apitest.Each(t, func(t *testing.T, h *apitest.App) {
+		terms := subsidisedTerms("homes")
+		terms["sharing"] = fields{"mode": "equal"}
+		l := newSubsidisedLift(h, terms, 5)
+		wantQuote := func() {
+			quote := l.Get(l.clerk, l.at("/buy-in?price_fen=3900000&property_ids="+l.home(5))).Want(200)
+			if quote.Number("items", 5, "pays_fen") != 59_000_00 {
+				t.Errorf("39,000 yuan and an advance of 20,000: %s", quote.Raw)
+			}
+		}
+		wantQuote()
+		l.pay(118_000, 118_000, 118_000, 118_000, 118_000)
+		l.spend("cash", 590_000)
+		l.settle(0)
+		wantQuote()
 	})
 }
 

@@ -17,13 +17,13 @@ func (f *Facts) returnAdvance() *way.Step {
 }
 
 // awaitSubsidy keeps a settled lift open while its homes wait for the subsidy that they advanced. Completing the
-// official step of the subsidy ends the wait, in case none is granted.
+// official step of the subsidy ends the wait, in case less is granted.
 func (f *Facts) awaitSubsidy() *way.Step {
-	if f.Advanced == 0 || f.Money.Subsidy > 0 || f.Money.Paid == 0 || f.doneOn("subsidy") != "" {
+	if f.Money.Subsidy >= f.Advanced || f.Money.Paid == 0 || f.doneOn("subsidy") != "" {
 		return nil
 	}
 	step := f.onPage("await_subsidy", "等补贴到账",
-		fmt.Sprintf("各户垫付了 %s 元。补贴到账后请登记，再退还各户。", f.Advanced), "登记补贴到账")
+		fmt.Sprintf("各户还垫着 %s 元。补贴到账后请登记，再退还各户。", f.Advanced-f.Money.Subsidy), "登记补贴到账")
 	step.Waiting = true
 	return step
 }

@@ -85,7 +85,7 @@ type Money struct {
 	IsBooked   bool          // the ledger has an entry
 
 	Paid, Spent quantity.Fen // Paid is the homes' payments less refunds
-	Subsidy     quantity.Fen // the treasury's money that has arrived
+	Subsidy     quantity.Fen // how much of the subsidy has arrived
 	// Owed is what the homes have yet to pay of the cost shares that they signed for. Once the lift has a final account
 	// (结算), it is what they owe under that account, including extra payments that they have not yet agreed to.
 	Owed        quantity.Fen

@@ -6,6 +6,7 @@ import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { dateOf, yuan } from '../words'
+import { billOf } from './homes'
 import { PAPERS, type HomeState, type Signature } from './signatures'
 
 // One paper on which homes signed, refused, or took their signatures back; another person confirms the entry.
@@ -17,7 +18,7 @@ const files = ref<File[]>([])
 function isOpen(home: HomeState) {
   if (home.paper?.kind === form.kind) return false
   if (form.kind === 'consent') return home.occupied && home.consent?.accept !== form.accept
-  return home.joins && home.share_fen > 0 && !(form.accept ? home.signed : home.refused)
+  return home.joins && billOf(home) > 0 && !(form.accept ? home.signed : home.refused)
 }
 const homes = computed(() => props.state.homes.filter(isOpen))
 const ticked = ref<string[]>([])
@@ -63,10 +64,10 @@ const typed = { form, ticked, ownDates }
       <button type="button" class="link" @click="ticked = homes.map((h) => h.property_id)">全选</button>
     </p>
     <div class="w signers">
-      <div v-for="{ property_id: id, label, share_fen } in homes" :key="id">
+      <div v-for="{ property_id: id, label, ...share } in homes" :key="id">
         <label>
           <input v-model="ticked" type="checkbox" :value="id" :required="!ticked.length" />
-          {{ label }}{{ form.kind === 'agreement' ? `，${yuan(share_fen)} 元` : '' }}
+          {{ label }}{{ form.kind === 'agreement' ? `，${yuan(billOf(share))} 元` : '' }}
         </label>
         <DateField v-if="ticked.includes(id)" :model-value="dateFor(id)" :label="label + ' 签于'" hide-label @update:model-value="ownDates[id] = $event" />
       </div>

@@ -13,7 +13,8 @@ export type Home = Schema['StaffLiftHomeBody']
  */
 export type Row = Home & { state?: HomeState; bill: number; due: number }
 
-export const billOf = (share?: Share): number => (share?.share_fen ?? 0) + (share?.back_fen ?? 0)
+export const billOf = (share?: Pick<Share, 'share_fen' | 'back_fen'>): number =>
+  (share?.share_fen ?? 0) + (share?.back_fen ?? 0)
 export const hasReached = (page: Page, stage: string): boolean =>
   indexOfStage(LIFT_STAGES, page.way.stage) >= indexOfStage(LIFT_STAGES, stage)
 export const isAboutPayments = (page: Page): boolean =>

@@ -38,7 +38,8 @@ const isChanging = ref(false)
 const mine = computed(() => data.value?.mine.find((intent) => intent.property_id === props.home.property_id))
 const write = reactive(useWrite(() => 'intent.' + props.home.property_id, showSaved))
 const neighbours = computed(() => {
-  const { counts, answers, homes, shown_from } = data.value!
+  const { counts, answers, homes, shown_from, withheld } = data.value!
+  if (withheld) return '您是牵头人，看不到各家想不想装。'
   if (!counts) return `满${shown_from}户说了以后，这里能看到有几户想装。`
   return `这个单元共${homes}户，${answers}户说了，${counts.stance.want ?? 0}户想装。`
 })
