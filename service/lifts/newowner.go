@@ -11,9 +11,37 @@ import (
 const unbuiltPlansOfHome = `SELECT p.* FROM properties h CROSS JOIN lift_plans p ON p.unit_id = h.unit_id
 WHERE h.id = ? AND p.stage = 'open' AND NOT ` + WorksRecorded + " ORDER BY p.created_at, p.id"
 
-// NotifyNewOwner tells an owner who has just been verified of her stairwell's plans, which were announced before she
-// could hear of them. If a plan awaits her home's answer on its compensation, the message asks for that.
+// NotifyNewOwner tells an owner who has just been verified of her stairwell's organiser and plans, which were announced
+// before she could hear of them.
 func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {
+	if err := s.introduceOrganiser(tx, b); err != nil {
+		return err
+	}
+	return s.introducePlans(tx, b)
+}
+
+const ledUnitOfHome = `SELECT o.unit_id FROM properties h CROSS JOIN lift_organisers o ON o.unit_id = h.unit_id
+WHERE h.id = ? AND o.confirmed_at IS NOT NULL`
+
+func (s *Service) introduceOrganiser(tx *gorm.DB, b *model.Binding) error {
+	unitID, err := store.First[string](tx, "the led stairwell of home "+b.PropertyID, ledUnitOfHome, b.PropertyID)
+	if unitID == nil {
+		return err
+	}
+	o, err := s.findOrganiser(tx, *unitID)
+	if o == nil {
+		return err
+	}
+	u, err := readUnit(tx, *unitID)
+	if err != nil {
+		return err
+	}
+	return messages.Send(tx, []string{b.ResidentID}, announceOrganiser(u, o), s.Now())
+}
+
+// introducePlans sends a message for each plan that goes on. If a plan awaits the home's answer on its compensation,
+// the message asks for that.
+func (s *Service) introducePlans(tx *gorm.DB, b *model.Binding) error {
 	plans, err := store.All[model.LiftPlan](tx, "the lift plans of home "+b.PropertyID, unbuiltPlansOfHome, b.PropertyID)
 	if err != nil || len(plans) == 0 {
 		return err

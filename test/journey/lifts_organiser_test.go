@@ -83,6 +83,19 @@ func TestTheOrganiserReadsNoCountOfWishes(t *testing.T) {
 	})
 }
 
+func TestAnOwnerWhoIsVerifiedLaterHearsOfTheOrganiser(t *testing.T) {
+	eachLedStairwell(t, func(_ *testing.T, w *ledStairwell) {
+		binding := w.Get(w.clerk, staffHomes+w.homeAt("301")+"/page").Text("bindings", 0, "id")
+		w.Do("DELETE", w.ownerOf("301"), "/api/v1/me/bindings/"+binding, nil).Want(204)
+		w.appoint(organiserRoom)
+		w.Get(w.ownerOf("301"), "/api/v1/inbox").Lacks("牵头人")
+		w.Post(w.ownerOf("301"), "/api/v1/me/bindings", fields{"property_id": w.homeAt("301"), "relation": "owner",
+			"phone_code":      w.Wechat.PhoneCode("owner-301", "19900000301"),
+			"privacy_version": w.Get("", "/api/v1/public/privacy").Text("version")}).Want(201)
+		w.Get(w.ownerOf("301"), "/api/v1/inbox").Has("哪几户还没投票、签字、交钱")
+	})
+}
+
 func TestAClerkDoesNotConfirmAVolunteerWhomSheHasNotSeen(t *testing.T) {
 	eachLedStairwell(t, func(_ *testing.T, w *ledStairwell) {
 		w.offer(organiserRoom, fields{"volunteer": true}).Want(200)

@@ -91,6 +91,10 @@ func (w *wishing) wantStatus(want string) {
 	if got != want || isTask != (want == "waiting") {
 		w.T.Fatalf("status %q, a task: %v; want %q", got, isTask, want)
 	}
+	isUnplanned := want == "wishing" || want == "waiting" || want == "deferred"
+	if board := w.Get(w.clerk, staffAPI+"board/lifts").Want(200); (board.At("wishing") != nil) != isUnplanned {
+		w.T.Errorf("the board of a stairwell that is %q: %s", want, board.Raw)
+	}
 	estate := w.Get(w.clerk, staffAPI+"estates/"+w.estates[wishingEstate]+"/page").Want(200)
 	switch want {
 	case "", "withdrawn":

@@ -8,9 +8,11 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/waybody"
 	"gongdi/api/staff"
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/rule/collect"
 	"gongdi/model/rule/project"
+	"gongdi/service/lifts"
 	"gongdi/service/reporting"
 )
 
@@ -54,6 +56,8 @@ type boardBody struct {
 
 	Zones   []string      `json:"zones,omitempty" doc:"on the board of estates: the names of the zones (片区) of the area's estates, limited to estate_ids if that is given"`
 	Summary *boardSummary `json:"summary,omitempty" doc:"on the board of estates: the totals for the estates selected by area, zone and estate_ids"`
+
+	Wishing []lifts.Campaign `json:"wishing,omitempty" doc:"on the board of lifts, for a caller who may read lifts: the area's stairwells that want a lift and have no plan"`
 }
 
 type boardSummary struct {
@@ -99,7 +103,16 @@ func (h *handlers) listLiftBoard(ctx context.Context, in *struct {
 	api.Page
 	Stage string `query:"stage" enum:"@lift_stage"`
 }) (*api.Body[boardBody], error) {
-	return h.answerBoard(ctx, h.Reporting.ReadLiftBoard, in.AreaQuery, reporting.BoardFilter{Stage: in.Stage}, in.Page)
+	filter := reporting.BoardFilter{Stage: in.Stage}
+	answer, err := h.answerBoard(ctx, h.Reporting.ReadLiftBoard, in.AreaQuery, filter, in.Page)
+	if err != nil || !api.Caller(ctx).Role.May(model.ReadLifts) {
+		return answer, err
+	}
+	unplanned, err := h.Lifts.ListUnplanned(ctx, answer.Body.Area.Code, "")
+	answer.Body.Wishing = slicex.Filter(unplanned, func(c lifts.Campaign) bool {
+		return c.Status != lifts.RequestWithdrawn
+	})
+	return answer, err
 }
 
 type boardReader func(context.Context, model.Caller, reporting.BoardFilter) (*reporting.Board, error)

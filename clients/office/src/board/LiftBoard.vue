@@ -26,7 +26,7 @@ const { data: board, failed, refresh } = useBoard('/api/v1/staff/board/lifts')
         <p v-if="may('lifts.plan')">暂无加装电梯的方案。导入名册以后，点“新建方案”为一个单元测算各户出资。</p>
         <p v-else>暂无加装电梯的方案。街道或社区编制方案以后，列在这里。</p>
       </BoardTable>
-      <LiftRequests v-if="may('lifts.read')" />
+      <LiftRequests v-if="board.wishing" :stairwells="board.wishing" />
     </template>
   </LoadState>
 </template>

@@ -1,19 +1,17 @@
 <script setup lang="ts">
-import { allPages, want } from '../api/client'
-import { useQuery } from '../api/query'
-import ActionNote from '../parts/ActionNote.vue'
+import { computed } from 'vue'
+import type { Schema } from '../api/client'
 import { CODES, day } from '../words'
 
-// The stairwells that want a lift and have no plan, the tasks first. The board itself lists the plans.
-const { data: asking, failed } = useQuery(async () => {
-  const { items } = await want(allPages.GET('/api/v1/staff/lift-campaigns'))
-  return ['waiting', 'wishing', 'deferred'].flatMap((status) => items.filter((c) => c.status === status))
-})
+// The stairwells that want a lift and have no plan, the tasks first. The board's table lists the plans.
+const props = defineProps<{ stairwells: NonNullable<Schema['StaffBoardBody']['wishing']> }>()
+const asking = computed(() =>
+  ['waiting', 'wishing', 'deferred'].flatMap((status) => props.stairwells.filter((c) => c.status === status)),
+)
 </script>
 
 <template>
-  <ActionNote :refused="failed" />
-  <section v-if="asking?.length" class="card">
+  <section class="card">
     <h2>想装电梯的单元 <small>还没有方案</small></h2>
     <ul class="queue">
       <li v-for="c in asking" :key="c.id">
