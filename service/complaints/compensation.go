@@ -34,6 +34,9 @@ func (s *Service) RaiseConcern(ctx context.Context, tx *gorm.DB, caller model.Ca
 		if err != nil {
 			return "", err
 		}
+		if err := d.adoptPaperConcern(); err != nil {
+			return "", err
+		}
 		// The words of one owner stay out of another's case if either has asked for secrecy.
 		needsOwnCase := in.Note != "" && !d.isReporter() && (d.c.Secret || asksForSecrecy(in.Note))
 		if d.chain.handled().Status.Open() && !needsOwnCase {
@@ -61,6 +64,16 @@ func (s *Service) beginConcernStep(ctx context.Context, tx *gorm.DB, caller mode
 	d := &runningStep{Service: s, ctx: ctx, tx: tx, caller: caller, c: c, at: s.Now()}
 	d.chain, err = loadChain(tx, c, s.lockCase)
 	return d, err
+}
+
+// adoptPaperConcern makes an owner who refuses on the phone the reporter of the open case that her home's paper raised,
+// so that she reads its answer.
+func (d *runningStep) adoptPaperConcern() error {
+	if d.caller.Kind != model.ResidentSession || d.c.ResidentID != "" || d.c.Secret || !d.c.Status.Open() {
+		return nil
+	}
+	d.c.ResidentID = d.caller.ID
+	return d.updateCase(d.tx, d.c)
 }
 
 func (d *runningStep) isReporter() bool { return d.c.ResidentID == d.caller.ID }

@@ -67,15 +67,20 @@ func readAnswers(db *gorm.DB, planID string) ([]storedAnswer, error) {
 	return store.All[storedAnswer](db, "the answers on compensation of lift plan "+planID, answersOnCompensation, planID)
 }
 
-func isSameSite(a, b model.LiftWorks) bool {
+// hasSiteOf reports whether this version builds the lift where the earlier terms do. A drawing may have been added,
+// but one that was replaced may have moved the shaft.
+func (p *Plan) hasSiteOf(earlier model.LiftTerms) bool {
 	squeeze := func(words string) string { return strings.Join(strings.Fields(words), "") }
-	return squeeze(a.Place) == squeeze(b.Place) && squeeze(a.Size) == squeeze(b.Size)
+	t := p.As.Terms
+	isDropped := func(drawing string) bool { return !slices.Contains(t.DrawingIDs, drawing) }
+	return squeeze(t.Works.Place) == squeeze(earlier.Works.Place) &&
+		squeeze(t.Works.Size) == squeeze(earlier.Works.Size) && !slices.ContainsFunc(earlier.DrawingIDs, isDropped)
 }
 
-// offers reports whether this version offers a home the given sum for a lift on the given site.
-func (p *Plan) offers(propertyID string, amount quantity.Fen, site model.LiftWorks) bool {
+// keepsOffer reports whether this version offers a home the sum and the site that the earlier terms offered it.
+func (p *Plan) keepsOffer(propertyID string, earlier model.LiftTerms) bool {
 	own := p.Share(propertyID)
-	return own != nil && own.Compensation == amount && isSameSite(p.As.Terms.Works, site)
+	return own != nil && own.Compensation == earlier.FindHousehold(propertyID).Compensation && p.hasSiteOf(earlier)
 }
 
 // ListCompensations returns the compensated homes of a plan version with their answers, in the order of the shares.
@@ -105,7 +110,7 @@ func (s *Service) listCompensations(db *gorm.DB, p *Plan) ([]Compensation, error
 	if err != nil {
 		return nil, err
 	}
-	answers = slicex.Filter(answers, func(a storedAnswer) bool { return p.offers(a.PropertyID, a.Amount, a.Terms.Works) })
+	answers = slicex.Filter(answers, func(a storedAnswer) bool { return p.keepsOffer(a.PropertyID, a.Terms) })
 	var denied []string
 	if slices.ContainsFunc(answers, func(a storedAnswer) bool { return a.EnteredBy != "" }) {
 		if denied, err = s.ListDeniedActs(db, []string{p.Plan.EstateID}); err != nil {

@@ -2,7 +2,6 @@ package lifts
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"time"
 
@@ -65,6 +64,9 @@ func (s *Service) AnswerCompensation(ctx context.Context, caller model.Caller, p
 		if err := store.Create(tx, "store an answer on compensation", row); err != nil {
 			return nil, err
 		}
+		if err := notifyOverruled(tx, before, row); err != nil {
+			return nil, err
+		}
 		return s.FindCompensation(tx, p, t.PropertyID)
 	})
 }
@@ -102,7 +104,7 @@ func (s *Service) lockCompensation(tx *gorm.DB, planID, propertyID string, read 
 		if err != nil {
 			return nil, nil, err
 		}
-		if !seen.offers(propertyID, c.Amount, p.As.Terms.Works) {
+		if !p.keepsOffer(propertyID, seen.As.Terms) {
 			return nil, nil, ErrCompensationChanged.WithExtra("version", p.As.Version)
 		}
 	}
@@ -130,22 +132,37 @@ func newConcern(row *model.LiftCompensation, note string, voteClose *time.Time) 
 		Subject: "不接受装电梯的补偿" + row.Amount.Words() + "，想再商量"}
 }
 
-// findConcernID returns the case that the latest refusal of a home opened or joined, on any version of the plan.
-func findConcernID(tx *gorm.DB, planID, propertyID string) (string, error) {
-	answers, err := readAnswers(tx, planID)
-	for _, a := range slices.Backward(answers) {
-		if a.PropertyID == propertyID && !a.Accept {
-			return a.CaseID, nil
-		}
+const latestRefusal = `SELECT case_id FROM lift_compensations WHERE property_id = ? AND accept = 0 AND ending_id = ''
+AND (? OR plan_id = ?) ORDER BY answered_on DESC, at DESC, id DESC LIMIT 1`
+
+// findConcernID returns the case that the latest refusal of the row's home opened or joined, or "". A refusal joins the
+// case on any of the stairwell's variants, so that it stays one task. An acceptance concerns only its own plan.
+func findConcernID(tx *gorm.DB, row *model.LiftCompensation) (string, error) {
+	id, err := store.First[string](tx, "the concern of home "+row.PropertyID, latestRefusal, row.PropertyID, !row.Accept,
+		row.PlanID)
+	if id == nil {
+		return "", err
 	}
-	return "", err
+	return *id, nil
+}
+
+// notifyOverruled tells an owner that a co-owner has replaced her answer with the opposite one.
+func notifyOverruled(tx *gorm.DB, before *Compensation, row *model.LiftCompensation) error {
+	last := before.counted
+	if last == nil || last.ResidentID == "" || last.ResidentID == row.ResidentID || last.Accept == row.Accept {
+		return nil
+	}
+	n := messages.Notification{Kind: "lift_compensation", AboutType: "lift_plan", AboutID: row.PlanID,
+		PushText: "您家对电梯补偿的答复改了",
+		Text:     "同户的业主改了对电梯补偿的答复：" + DescribeAnswer(row) + "\n" + before.Label + "。请家里商量好，还可以再改。"}
+	return messages.Send(tx, []string{last.ResidentID}, n, row.At)
 }
 
 // followAnswer opens or closes the home's concern. It sets row.CaseID to the concern that a refusal belongs to, or that
 // an acceptance closed.
 func (s *Service) followAnswer(ctx context.Context, tx *gorm.DB, caller model.Caller, home *registry.BoundHome,
 	row *model.LiftCompensation, concern complaints.Concern) error {
-	earlier, err := findConcernID(tx, row.PlanID, row.PropertyID)
+	earlier, err := findConcernID(tx, row)
 	if err != nil {
 		return err
 	}
@@ -191,7 +208,7 @@ func (s *Service) askCompensated(tx *gorm.DB, before, p *Plan) error {
 	}
 	for i := range all {
 		c := &all[i]
-		if before != nil && before.offers(c.PropertyID, c.Amount, p.As.Terms.Works) {
+		if before != nil && p.keepsOffer(c.PropertyID, before.As.Terms) {
 			continue
 		}
 		isAwaited, err := AwaitsAnswer(tx, c)

@@ -64,7 +64,7 @@ func (s *Service) endDepartedAnswers(r *endings.Run, d *registry.Departure) erro
 }
 
 // listDepartedAnswers returns a home's answers up to the last one whose author has left, so that none of those that it
-// replaced counts again. A paper names no author, and is taken to be a seller's.
+// replaced counts again. A paper names no author, and is taken to be the departed owner's.
 func (s *Service) listDepartedAnswers(r *endings.Run, d *registry.Departure, p *Plan, home string) ([]string, error) {
 	c, err := s.FindCompensation(r.Tx, p, home)
 	if err != nil {
@@ -84,7 +84,7 @@ func (s *Service) listDepartedAnswers(r *endings.Run, d *registry.Departure, p *
 	answers = slicex.Filter(answers, func(a storedAnswer) bool { return a.PropertyID == home })
 	isSale := r.Kind == registry.KindSale
 	for i, a := range slices.Backward(answers) {
-		hasLeft := isSale && len(d.Owners) > 0
+		hasLeft := r.Kind != registry.KindBindingEnd && len(d.Owners) > 0
 		if a.ResidentID != "" {
 			isBound := slices.ContainsFunc(owners, func(o registry.BoundOwner) bool { return o.ResidentID == a.ResidentID })
 			isConcerned := isSale || slices.Contains(d.Accounts, a.ResidentID)

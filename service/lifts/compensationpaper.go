@@ -75,6 +75,7 @@ func (s *Service) EnterCompensation(ctx context.Context, caller model.Caller, pl
 
 // checkPaper validates a paper's date, and refuses a paper that contradicts a later answer.
 func (s *Service) checkPaper(p *Plan, before *Compensation, in CompensationPaper) error {
+	isAfterClose := !before.IsOpen() && in.SignedOn > before.ClosedOn
 	switch {
 	case in.SignedOn == "":
 		return fault.InvalidField("body.signed_on", "请填写签字日期")
@@ -82,9 +83,11 @@ func (s *Service) checkPaper(p *Plan, before *Compensation, in CompensationPaper
 		return fault.InvalidField("body.signed_on", "签字日期不能在将来")
 	case in.SignedOn < quantity.DateOf(p.Plan.CreatedAt).AddDays(-366):
 		return fault.InvalidField("body.signed_on", "比方案早一年以上，请核对年份")
+	case isAfterClose && !in.Accept:
+		return ErrCompensationClosed
 	case before.counted == nil || before.counted.Accept == in.Accept:
 		return nil
-	case !before.IsOpen() && in.SignedOn > before.ClosedOn:
+	case isAfterClose:
 		return ErrCompensationClosed
 	case in.SignedOn < before.AnsweredOn:
 		return ErrAnsweredLater.WithDetail("本户" + before.AnsweredOn.Words() + "另有答复，晚于这份协议，以后来的为准")

@@ -172,6 +172,50 @@ func TestAPaperOnCompensationReplacesNoLaterAnswer(t *testing.T) {
 	})
 }
 
+func TestAReplacedDrawingAsksAnewAboutTheCompensation(t *testing.T) {
+	eachCompensatedLift(t, func(t *testing.T, l *compensatedLift) {
+		first := l.paperPicture(t)
+		second := l.paperPicture(t)
+		l.money.revise(fields{"drawing_ids": []string{first}})
+		l.reply(l.owner, fields{"accept": true}).Want(200)
+		l.money.revise(fields{"drawing_ids": []string{first, second}})
+		l.wantAnswer("accepted", 0)
+		l.money.revise(fields{"drawing_ids": []string{second}})
+		l.wantAnswer("unanswered", 0)
+	})
+}
+
+func TestRefusalsOnPaperAndOnTwoVariantsAreOneConcernOfHers(t *testing.T) {
+	eachCompensatedLift(t, func(_ *testing.T, l *compensatedLift) {
+		l.enterPaper(fields{"accept": false, "signed_on": l.street.day(0)}).Want(200)
+		l.reply(l.owner, fields{"accept": false, "note": "太少了"}).Want(200)
+		l.plan = l.Post(l.clerk, lifts, l.fixedTerms(threeShares...)).Want(201).Text("id")
+		l.offer(12_000, "单元门南侧")
+		l.reply(l.owner, fields{"accept": false}).Want(200)
+		l.wantAnswer("refused", 1)
+		l.answerConcern(l.Get(l.owner, ownCasesPath).Has(`"total":1`).Text("items", 0, "id"))
+		l.wantTold(5, "这个答复您接受吗")
+	})
+}
+
+func TestAnOwnerHearsThatHerCoOwnerChangedTheAnswer(t *testing.T) {
+	eachCompensatedLift(t, func(_ *testing.T, l *compensatedLift) {
+		l.reply(l.owner, fields{"accept": false}).Want(200)
+		l.reply(l.bind("husband", l.ground, "owner"), fields{"accept": true}).Want(200)
+		l.wantTold(5, "同户的业主改了对电梯补偿的答复")
+	})
+}
+
+func TestAnHeirIsAskedAnewAboutTheCompensation(t *testing.T) {
+	eachCompensatedLift(t, func(_ *testing.T, l *compensatedLift) {
+		l.enterPaper(fields{"accept": true, "signed_on": l.street.day(0)}).Want(200)
+		owner := l.Get(l.clerk, staffHomes+l.ground+"/page").Text("home", "owners", 0, "id")
+		death := l.Post(l.clerk, staffHomes+l.ground+"/deaths", fields{"owner_id": owner, "on": l.street.day(0), "reason": "证明"})
+		l.Post(l.colleague, staffAPI+"endings/"+death.Want(200).Text("id")+"/confirm", fields{"reason": "已核实"}).Want(200)
+		l.wantAnswer("unanswered", 0)
+	})
+}
+
 func TestADeniedPaperOnCompensationIsNoAcceptance(t *testing.T) {
 	eachCompensatedLift(t, func(t *testing.T, l *compensatedLift) {
 		l.enterPaper(fields{"accept": true, "signed_on": l.street.day(0)}).Want(200)
