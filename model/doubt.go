@@ -84,7 +84,7 @@ const (
 
 // ActWords maps each kind of act to its Chinese label.
 var ActWords = map[ActKind]string{ActBallot: "表决票", ActSignature: "电梯协议签字", ActConsent: "占用同意书",
-	ActPledge: "认缴", ActTopUp: "同意补缴", ActCandidacy: "候选人资格", ActAnswer: "问卷回答", ActCompensation: "补偿协议"}
+	ActPledge: "出钱登记", ActTopUp: "同意补缴", ActCandidacy: "候选人资格", ActAnswer: "问卷回答", ActCompensation: "补偿协议"}
 
 // Act is a ballot, signature, pledge or other act made in a home's name (行为). It contains no personal name and no vote
 // choice. Its JSON is a stored format.

@@ -225,13 +225,14 @@ tasks:
         summary: 查看邻居意向的汇总（满五户后）
       - id: post-units-unit_id-lift-trial
         summary: 试算各层的分摊（不保存；牵头人可交给社区）
-        errors: [floor_unknown, not_your_home, owners_only, subsidy_above_cost]
+        errors: [floor_unknown, lift_plan_exists, no_preset, not_your_home, organiser_only, owners_only, preset_unfit,
+          subsidy_above_cost]
       - id: get-units-unit_id-organiser
         summary: 查看本单元的牵头人；牵头人另得各户进度
         errors: [not_your_home, owners_only]
       - id: put-units-unit_id-organiser
         summary: 报名牵头，或者不再牵头
-        errors: [not_your_home, owners_only]
+        errors: [not_your_home, organiser_taken, owners_only]
       - id: get-lift-plans-id
         summary: 查看电梯方案和各户分摊
       - id: get-lift-plans-id-my-share
@@ -242,7 +243,7 @@ tasks:
         errors: [owners_only]
       - id: get-lift-plans-id-agreement-pdf
         summary: 下载分摊协议；牵头人可下载空白签字表
-        errors: [owners_only]
+        errors: [organiser_only, owners_only]
       - id: put-lift-plans-id-agreement-property_id
         summary: 签署当前版本的分摊协议
         errors: [agreement_formed, agreement_outdated, home_not_joined, lift_suspended, motion_not_passed, not_your_home,
@@ -252,7 +253,8 @@ tasks:
         errors: [not_occupied, not_your_home, other_variant_in_force]
       - id: put-lift-plans-id-compensation-property_id
         summary: 答复是否接受给我家的补偿
-        errors: [not_your_home, owners_only, plan_withdrawn, writing_required]
+        errors: [compensation_changed, compensation_closed, motion_not_passed, not_compensated, not_your_home,
+          other_variant_in_force, owners_only, plan_withdrawn, writing_required]
       - id: get-lift-plans-id-drawings-file_id
         summary: 查看电梯方案的图纸
   - name: 公告和会议

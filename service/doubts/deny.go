@@ -189,11 +189,7 @@ func (s *Service) storeDenial(ctx context.Context, tx *gorm.DB, caller model.Cal
 
 func (d *Doubt) newMessage(kind, headline, detail string) messages.Notification {
 	a := d.Latest()
-	act := model.ActWords[a.Kind]
-	if a.Kind == model.ActPledge {
-		act = "出钱登记" // Residents read this text too.
-	}
-	text := fmt.Sprintf("%s\n%s在“%s”上的%s。%s", headline, a.Label, a.Title, act, detail)
+	text := fmt.Sprintf("%s\n%s在“%s”上的%s。%s", headline, a.Label, a.Title, model.ActWords[a.Kind], detail)
 	return messages.Notification{Kind: kind, AboutType: "doubt", AboutID: a.PropertyID, PushText: headline,
 		Text: store.FitColumn(text, 400)}
 }

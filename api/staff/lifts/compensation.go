@@ -19,9 +19,9 @@ import (
 func (h *handlers) registerCompensation(a *api.API) {
 	const tag = "加装电梯"
 	api.Handle(a, h.onLift(staff.PutRoute("/lift-plans/{id}/compensation/{property_id}", tag,
-		"enter a home's own 补偿协议, or take a wrong entry back", model.SignLifts)), h.enterCompensation)
+		"enter a home's own agreement on compensation, or take a wrong entry back", model.SignLifts)), h.enterCompensation)
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/compensation.pdf", tag,
-		"a lift plan's list of compensations, or one home's 补偿协议, A4", model.ReadLifts)), h.printCompensation)
+		"a lift plan's list of compensations, or one home's agreement, A4", model.ReadLifts)), h.printCompensation)
 }
 
 // homeCompensationBody is a home's compensation and answer, as staff see them.

@@ -19,7 +19,7 @@ func (h *handlers) liftPapers(a *api.API) {
 	api.Handle(a, h.onLift(staff.GetRoute("/lift-plans/{id}/signatures/{signature_id}/scans/{file_id}", tag,
 		"a scan of a signed paper", model.SignLifts)), h.liftScan)
 	api.HandleOn(a, h.onLift(staff.GetRoute("/lift-plans/{id}/permit.pdf", tag,
-		"the papers for a lift's permit (报批材料), with a list of what is missing, A4; logged", model.ReadLifts)),
+		"the papers for a lift's permit, with a list of what is missing, A4; logged", model.ReadLifts)),
 		h.writePermit)
 	for _, sheet := range []struct {
 		path  string

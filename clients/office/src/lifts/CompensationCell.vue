@@ -59,7 +59,7 @@ async function takeBack(): Promise<void> {
     <small v-if="offer.paid_fen">已付 {{ shortYuan(offer.paid_fen) }}</small>
     <FileLinks :paths="scans ?? []" words="扫描件" />
     <DeedButton v-if="offer.paper_id" class="link" words="撤回登记" title="撤回录错的补偿协议？" :run="takeBack">
-      {{ home.label }}的这份协议不再算数，恢复为此前的答复。已绑定的业主会收到消息。
+      {{ home.label }}的这份协议不再算数，恢复为此前的答复。已绑定的业主可在“消息”里看到。
     </DeedButton>
     <button v-if="mayEnter" type="button" class="link" @click="isEntering = true">补偿协议</button>
     <button v-if="!offer.closed && page.money.held_fen > 0" type="button" class="link" @click="openExpense.run()">

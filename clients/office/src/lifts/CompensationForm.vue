@@ -66,7 +66,7 @@ async function store(): Promise<void> {
         required
       />业主当天在手机上的答复与此相反；这份协议是在那之后签的
     </label>
-    <p class="hint w">登记后即算数，不必复核。已绑定的业主会收到消息，可以否认。</p>
+    <p class="hint w">登记后即算数，不必复核。已绑定的业主可在“消息”里看到，可以否认。</p>
   </FormDialog>
 </template>
 

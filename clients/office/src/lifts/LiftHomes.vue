@@ -12,7 +12,7 @@ import { CODES, fullDay, yuan } from '../words'
 import AnswerNote from './AnswerNote.vue'
 import CompensationCell from './CompensationCell.vue'
 import { billOf, describeAnswer, describePaper, hasReached, isAboutPayments, listRows } from './homes'
-import type { Home, Row } from './homes'
+import type { Row } from './homes'
 import MissingFloors from './MissingFloors.vue'
 import RefundCell from './RefundCell.vue'
 import { scanPaths, type Scans, type Signature } from './signatures'
@@ -21,8 +21,7 @@ import { isStanding, sumOf, type Page } from './terms'
 // A stairwell's homes by floor. The columns follow the stage: answers, then signatures, then payments.
 // A full table has the plan's other sums instead of the payments. The slot is for controls in the head.
 const props = defineProps<{
-  homes: Home[]
-  page?: Page
+  page: Page
   objections?: Schema['ObjectionBody'][]
   isFull?: boolean
   isCollecting?: boolean // it shows the payments at any stage
@@ -30,11 +29,9 @@ const props = defineProps<{
   pledges?: Pledge[]
 }>()
 defineEmits<{ changed: []; refund: [pledge: Pledge] }>()
-const rows = computed(() => listRows(props.homes, props.page))
-const showsPayments = computed(
-  () => props.isCollecting || (!props.isFull && !!props.page && isAboutPayments(props.page)),
-)
-const isSigning = computed(() => !!props.page && hasReached(props.page, 'agreement'))
+const rows = computed(() => listRows(props.page))
+const showsPayments = computed(() => props.isCollecting || (!props.isFull && isAboutPayments(props.page)))
+const isSigning = computed(() => hasReached(props.page, 'agreement'))
 const showsAnswers = computed(() => props.isFull || (!isSigning.value && !showsPayments.value))
 const isSettled = computed(() => rows.value.some((row) => row.part_fen !== undefined))
 const showsFloors = computed(() => !showsPayments.value || rows.value.some((row) => row.floor === null))
@@ -43,7 +40,7 @@ const caption = computed((): string => {
   return '单位：元' + (hasAdvance ? ' · 应出里含先垫的补贴' : '')
 })
 const papers = computed(() => {
-  const states = props.page?.agreement.homes ?? []
+  const states = props.page.agreement.homes
   const heads: Partial<Record<Signature['kind'], string>> = {}
   if (isSigning.value || states.some((s) => s.agreement || s.consent || s.paper || s.lapsed)) heads.agreement = '签字'
   if (heads.agreement && states.some((s) => s.occupied)) heads.consent = '同意占用'
@@ -61,8 +58,8 @@ const sums = computed(() => {
     if (props.isFull) columns.push({ head: '补贴到了退回', fenOf: (row) => row.state?.back_fen })
     columns.push({ head: '年运行费', fenOf: (row) => row.state?.yearly_fen })
   }
-  const others = props.page?.variants.items.filter((variant) => variant.id !== props.page?.plan.id) ?? []
-  for (const { title, shares } of props.isFull || props.page?.way.stage === 'plan' ? others : []) {
+  const others = props.page.variants.items.filter((variant) => variant.id !== props.page.plan.id)
+  for (const { title, shares } of props.isFull || props.page.way.stage === 'plan' ? others : []) {
     columns.push({ head: title, fenOf: (row) => billOf(shares.find((s) => s.property_id === row.property_id)) })
   }
   return columns.filter((column) => rows.value.some(column.fenOf))
@@ -71,7 +68,7 @@ const dueOf = (row: Row): number => (showsPayments.value ? row.asked_fen || row.
 const write = computed(() => (rows.value.some((row) => dueOf(row) % 100 || row.paid_fen % 100) ? yuan : shortYuan))
 const total = (fenOf: (row: Row) => number | undefined): string => write.value(sumOf(rows.value.map(fenOf)))
 /** A plan asks only the homes that pay. */
-const isUnasked = (row: Row): boolean => !!props.page && !row.bill
+const isUnasked = (row: Row): boolean => !row.bill
 const counts = computed(() =>
   Object.entries(CODES.lift_answer)
     .map(([code, words]) => ({
@@ -97,12 +94,12 @@ const laterColumns = computed(
 )
 function tagOf({ label }: Row): string {
   if (props.objections?.some((o) => isStanding(o) && o.label === label)) return '有异议'
-  return props.page?.concerns.some((c) => c.home === label) ? '有意见' : ''
+  return props.page.concerns.some((c) => c.home === label) ? '有意见' : ''
 }
 const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
   scanPaths(
-    props.page!.plan.id!,
-    props.page!.scans as Scans,
+    props.page.plan.id!,
+    props.page.scans as Scans,
     state?.[kind] ?? (kind === 'agreement' ? state?.lapsed : undefined),
   )
 </script>
@@ -111,10 +108,10 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
   <section class="card flat" aria-label="各户">
     <h2>
       <LineIcon name="house" />各户
-      <small v-if="page">{{ caption }}</small>
+      <small>{{ caption }}</small>
       <span class="controls">
-        <MissingFloors :homes="homes.filter((h) => h.floor === null && !h.accessory)" @stored="$emit('changed')" />
-        <RevealPurpose v-if="!isFull" :home-ids="homes.map((h) => h.property_id)" />
+        <MissingFloors :homes="page.homes.filter((h) => h.floor === null && !h.accessory)" @stored="$emit('changed')" />
+        <RevealPurpose v-if="!isFull" :home-ids="page.homes.map((h) => h.property_id)" />
         <slot />
       </span>
     </h2>
@@ -123,8 +120,8 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
         <tr>
           <th v-if="showsFloors">楼层</th>
           <th>门牌</th>
-          <th v-if="page" class="n">{{ showsPayments && isSettled ? '应承担' : '应出' }}</th>
-          <th v-if="showsAnswers">{{ page ? '愿不愿意出' : '想不想装' }}（不是表决）</th>
+          <th class="n">{{ showsPayments && isSettled ? '应承担' : '应出' }}</th>
+          <th v-if="showsAnswers">愿不愿意出（不是表决）</th>
           <th v-for="head in papers" :key="head">{{ head }}</th>
           <th v-if="showsPayments" class="n">已交</th>
           <th v-for="({ head }, i) in sums" :key="i" class="n cut" :title="head">{{ head }}</th>
@@ -140,7 +137,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
             <td>
               <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
               <span
-                v-if="page?.organiser?.confirmed && page.organiser.property_id === row.property_id"
+                v-if="page.organiser?.confirmed && page.organiser.property_id === row.property_id"
                 class="tag none"
               >
                 牵头人
@@ -149,9 +146,9 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
               <span v-if="row.said_paid_on" class="tag wait" :title="fullDay(row.said_paid_on)">说已交</span>
               <OwnerPhones v-if="!isFull" :home-id="row.property_id" />
             </td>
-            <td v-if="page && dueOf(row)" class="n">{{ write(dueOf(row)) }}</td>
-            <td v-else-if="page" class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
-            <td v-if="page && isOnlyCompensated(row)" :colspan="laterColumns">
+            <td v-if="dueOf(row)" class="n">{{ write(dueOf(row)) }}</td>
+            <td v-else class="n soft">{{ row.state?.joins ? '不出资' : '不参加' }}</td>
+            <td v-if="isOnlyCompensated(row)" :colspan="laterColumns">
               <CompensationCell :home="row" :page="page" @changed="$emit('changed')" />
             </td>
             <template v-else>
@@ -160,7 +157,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
                   {{ isUnasked(row) ? '不用回答' : CODES.lift_answer[row.answer] }}
                 </span>
                 <small class="soft">{{ describeAnswer(row) }}</small>
-                <AnswerNote v-if="page" :row="row" :plan="page.plan" @stored="$emit('changed')" />
+                <AnswerNote :row="row" :plan="page.plan" @stored="$emit('changed')" />
               </td>
               <td v-for="(_, kind) in papers" :key="kind">
                 <template v-for="{ words, day } in row.state ? [describePaper(row.state, kind)] : []" :key="words">
@@ -186,7 +183,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
               </td>
             </template>
           </tr>
-          <tr v-if="page && hasSecondLine(row)">
+          <tr v-if="hasSecondLine(row)">
             <td class="n" colspan="2" />
             <td :colspan="laterColumns"><CompensationCell :home="row" :page="page" @changed="$emit('changed')" /></td>
           </tr>
@@ -196,10 +193,10 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
         <tr>
           <th>合计</th>
           <td v-if="showsFloors">{{ rows.length }} 户</td>
-          <td v-if="page" class="n">{{ total(dueOf) }}</td>
+          <td class="n">{{ total(dueOf) }}</td>
           <td v-if="showsAnswers" class="answer">{{ counts }}</td>
           <td v-for="(_, kind) in papers" :key="kind">
-            {{ kind === 'agreement' ? `${page!.agreement.signed}/${page!.agreement.paying} 户` : '' }}
+            {{ kind === 'agreement' ? `${page.agreement.signed}/${page.agreement.paying} 户` : '' }}
           </td>
           <td v-if="showsPayments" class="n">{{ total((row) => row.received_fen) }}</td>
           <td v-for="({ fenOf }, i) in sums" :key="i" class="n">{{ total(fenOf) }}</td>

@@ -15,7 +15,7 @@ const props = defineProps<{ page: Page; pledges: Pledge[]; entries: Entry[] }>()
 defineEmits<{ receive: [pledge: Pledge] }>()
 const ask = useAskForm()
 const money = computed(() => props.page.money)
-const payers = computed(() => listRows(props.page.homes, props.page).filter((row) => row.due > 0))
+const payers = computed(() => listRows(props.page).filter((row) => row.due > 0))
 const showsSums = computed((): boolean => isAboutPayments(props.page) || money.value.booked)
 
 type Line = [sign: string, name: string, fen: number]

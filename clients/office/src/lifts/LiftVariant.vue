@@ -195,7 +195,6 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       <ActionNote :refused="booksFailed" />
       <LiftHomes
         v-if="view === 'homes'"
-        :homes="page.homes"
         :page="page"
         :objections="objections"
         :is-collecting="showsTill"
@@ -245,7 +244,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
             <p>{{ [`分摊方式：${CODES.share_mode[plan.sharing.mode]}`, ...describeWorks(plan)].join('；') }}</p>
             <p v-for="(clause, i) in plan.clauses" :key="i">补充条款 {{ i + 1 }}：{{ clause }}</p>
           </section>
-          <LiftHomes :homes="page.homes" :page="page" is-full @changed="changed" />
+          <LiftHomes :page="page" is-full @changed="changed" />
         </template>
         <LiftSettlement
           v-else-if="view === 'settlement'"

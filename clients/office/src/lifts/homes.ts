@@ -40,8 +40,8 @@ const NO_MONEY = {
 }
 
 /** Lists the stairwell's homes, and those of the plan that have left the registry since. */
-export function listRows(homes: Home[], page?: Page): Row[] {
-  const states = page?.agreement.homes ?? []
+export function listRows({ homes, agreement }: Page): Row[] {
+  const states = agreement.homes
   const gone = states
     .filter((state) => !homes.some((home) => home.property_id === state.property_id))
     .map(({ property_id, label, floor }): Home => {
@@ -51,7 +51,7 @@ export function listRows(homes: Home[], page?: Page): Row[] {
     .map((home) => {
       const state = states.find((each) => each.property_id === home.property_id)
       const bill = billOf(state)
-      const answer = page && !bill ? 'none' : home.answer // a wish for a lift is no answer on paying
+      const answer = bill ? home.answer : 'none' // a wish for a lift is no answer on paying
       return { ...home, state, answer, bill, due: home.part_fen ?? bill }
     })
     .filter(({ accessory, state }) => !accessory || state?.joins || state?.occupied || state?.compensation_fen)

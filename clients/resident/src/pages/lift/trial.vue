@@ -15,7 +15,6 @@ import { yuan } from '../../words/amounts'
 import { readWan, roundEstimate, writeWan } from '../../words/organiser'
 
 const title = '算一算'
-const TRIAL = '/api/v1/units/{unit_id}/lift-trial'
 const PAUSE = 400 // milliseconds after the last key
 const CAVEATS = ['还没算给一楼的补偿。', '补贴要等装好才发，可能要各家先垫。']
 const place = reactive<{ unit_id: string; property_id?: string }>({ unit_id: '' })
@@ -66,7 +65,9 @@ let timer: ReturnType<typeof setTimeout> | undefined
 async function compute(): Promise<void> {
   const turn = ++latest
   try {
-    const answer = prices.value && (await call('post', TRIAL, { path: { unit_id: place.unit_id }, body: prices.value }))
+    const path = { unit_id: place.unit_id }
+    const body = prices.value
+    const answer = body && (await call('post', '/api/v1/units/{unit_id}/lift-trial', { path, body }))
     if (turn !== latest) return
     result.value = answer
     failure.value = undefined
@@ -94,7 +95,7 @@ function choose(id: string): void {
 function propose(): void {
   if (!isCurrent.value) return
   const body = { ...prices.value!, propose: true }
-  write.submit('您的试算', 'lift/trial', 'post', TRIAL, { path: { unit_id: place.unit_id }, body })
+  write.submit('您的试算', 'lift/trial', 'post', '/api/v1/units/{unit_id}/lift-trial', { path: { unit_id: place.unit_id }, body })
 }
 
 watch(() => JSON.stringify(prices.value), computeSoon)
