@@ -1162,6 +1162,24 @@ CREATE INDEX lift_campaigns_area ON lift_campaigns (area_code, started_at);
 CREATE INDEX lift_campaigns_resident ON lift_campaigns (resident_id);
 CREATE UNIQUE INDEX lift_campaigns_unit ON lift_campaigns (unit_id);
 
+CREATE TABLE lift_compensations (
+  id VARCHAR(26) NOT NULL PRIMARY KEY,
+  plan_id VARCHAR(26) NOT NULL,
+  version INT NOT NULL,
+  property_id VARCHAR(26) NOT NULL,
+  amount BIGINT NOT NULL,
+  accept BOOLEAN NOT NULL,
+  resident_id VARCHAR(26) NOT NULL,
+  entered_by VARCHAR(26) NOT NULL,
+  answered_on VARCHAR(10) NOT NULL,
+  case_id VARCHAR(26) NOT NULL,
+  ending_id VARCHAR(26) NOT NULL,
+  at DATETIME(3) NOT NULL
+);
+CREATE INDEX lift_compensations_plan ON lift_compensations (plan_id, property_id);
+CREATE INDEX lift_compensations_property ON lift_compensations (property_id);
+CREATE INDEX lift_compensations_resident ON lift_compensations (resident_id);
+
 CREATE TABLE lift_hearings (
   id CHAR(26) NOT NULL PRIMARY KEY,
   plan_id CHAR(26) NOT NULL,
@@ -1187,9 +1205,22 @@ CREATE TABLE lift_intents (
   at DATETIME(3) NOT NULL,
   ending_id VARCHAR(26) NOT NULL DEFAULT '',
   declined VARCHAR(4000) NOT NULL DEFAULT '{}',
+  noted_by VARCHAR(26) NOT NULL DEFAULT '',
   PRIMARY KEY (unit_id, property_id)
 );
 CREATE INDEX lift_intents_resident ON lift_intents (resident_id);
+
+CREATE TABLE lift_organisers (
+  unit_id VARCHAR(26) NOT NULL PRIMARY KEY,
+  resident_id VARCHAR(26) NOT NULL,
+  property_id VARCHAR(26) NOT NULL,
+  binding_id VARCHAR(26) NOT NULL,
+  shows_phone BOOLEAN NOT NULL,
+  volunteered_at DATETIME(3) NOT NULL,
+  confirmed_by VARCHAR(26) NOT NULL,
+  confirmed_at DATETIME(3) NULL
+);
+CREATE INDEX lift_organisers_resident ON lift_organisers (resident_id);
 
 CREATE TABLE lift_plan_versions (
   plan_id CHAR(26) NOT NULL,
@@ -1242,6 +1273,14 @@ CREATE TABLE lift_presets (
 );
 CREATE INDEX lift_presets_area ON lift_presets (area_code);
 
+CREATE TABLE lift_requests (
+  unit_id VARCHAR(26) NOT NULL PRIMARY KEY,
+  requested_at DATETIME(3) NULL,
+  deferred_at DATETIME(3) NULL,
+  deferred_by VARCHAR(26) NOT NULL,
+  deferral_reason VARCHAR(2000) NOT NULL
+);
+
 CREATE TABLE lift_revisions (
   plan_id CHAR(26) NOT NULL PRIMARY KEY,
   area_code VARCHAR(12) NOT NULL,
@@ -1293,6 +1332,7 @@ CREATE TABLE lift_shares (
   compensation BIGINT NOT NULL CHECK (compensation >= 0),
   occupied INT NOT NULL,
   asked_to_sign INT NOT NULL DEFAULT 0,
+  advance BIGINT NOT NULL DEFAULT 0,
   PRIMARY KEY (plan_id, version, property_id)
 );
 CREATE INDEX lift_shares_property ON lift_shares (property_id);
@@ -1333,6 +1373,16 @@ CREATE TABLE lift_steps (
   staff_id CHAR(26) NOT NULL,
   at DATETIME(3) NOT NULL,
   PRIMARY KEY (plan_id, step)
+);
+
+CREATE TABLE lift_trials (
+  unit_id VARCHAR(26) NOT NULL PRIMARY KEY,
+  cost BIGINT NOT NULL,
+  subsidy BIGINT NOT NULL,
+  preset_id VARCHAR(26) NOT NULL,
+  preset_name VARCHAR(200) NOT NULL,
+  sharing TEXT NOT NULL,
+  proposed_at DATETIME(3) NOT NULL
 );
 
 CREATE TABLE lift_withdrawals (
@@ -3003,7 +3053,8 @@ CREATE TABLE vouchers (
   checked_at DATETIME(3) NULL,
   payer VARCHAR(3000) NOT NULL DEFAULT '',
   said_paid_on VARCHAR(10) NOT NULL DEFAULT '',
-  above_share BIGINT NOT NULL DEFAULT 0
+  above_share BIGINT NOT NULL DEFAULT 0,
+  compensated_id VARCHAR(26) NOT NULL DEFAULT ''
 );
 CREATE INDEX vouchers_area ON vouchers (area_code, entered_at);
 CREATE INDEX vouchers_pledge ON vouchers (pledge_id, stage);
