@@ -1,1 +1,0 @@
-function e({floor:r,proposed_floor:n}){return r!==null?`${r} 层`:n?`${n} 层？`:"楼层未填"}function f(r){const n=o=>o.floor??o.proposed_floor??Number.MIN_SAFE_INTEGER;return[...new Set([...r].sort((o,t)=>n(t)-n(o)).map(e))].map(o=>({name:o,homes:r.filter(t=>e(t)===o)}))}export{f as g};

@@ -1,1 +1,0 @@
-import{C as n}from"./index-DzaTno-U.js";function s(e){const t=["not_started","done","stopped","not_eligible","given_up"];return{along:Object.keys(e).filter(i=>!t.includes(i)),words:e}}const a=s(n.estate_stage),S=s(n.lift_stage),c=({along:e},t)=>t==="done"?e.length:e.indexOf(t);export{a as E,S as L,c as i};
