@@ -99,7 +99,8 @@ async function moveIn() {
     const request = { property_id: id, relation: 'owner', phone_code: code, privacy_version: version }
     await asOwner(room, 'POST', '/me/bindings', request)
   }
-  return { homes: Object.fromEntries(items.map(({ room, id }) => [room, id])), unit: items[0].unit_id }
+  const [binding] = (await asOwner(GROUND, 'GET', '/me')).bindings
+  return { homes: Object.fromEntries(items.map(({ room, id }) => [room, id])), unit: binding.unit_id }
 }
 
 const { homes, unit } = await moveIn()
