@@ -75,7 +75,7 @@ func TestThePlainLinesSayOnlyWhatTheTextSays(t *testing.T) {
 		{"a home that advances the subsidy reads what comes back",
 			LiftPaper{Edition: 3, Subsidy: 1, AdvancedBy: model.AdvancedByHomes},
 			LiftHome{Joins: true, Fen: 1, Advance: 19_608_00, Yearly: 736_84},
-			[]string{yearly, "补贴 您家先垫19,608元，到了退回；没发够就少退", "超支 先从要退的钱里扣；不够再补，要您再同意", sale}},
+			[]string{yearly, "补贴 您家先垫19,608元；到了退回，没发够就少退", "超支 先从要退的钱里扣；不够再补，要您再同意", sale}},
 		{"a firm's advance is named", LiftPaper{Edition: 3, Subsidy: 1, AdvancedBy: model.AdvancedByFirm}, payer,
 			[]string{yearly, "补贴 已经减掉，施工单位先垫；没发够，会请各家补", overrun, sale}},
 		{"the first edition promises nothing about more money", LiftPaper{Edition: 1, Subsidy: 1}, payer,

@@ -58,7 +58,7 @@ func (p LiftPaper) saySubsidy(h LiftHome) string {
 	case p.Subsidy == 0:
 		return "这个方案没有算补贴"
 	case h.Advance > 0:
-		return "您家先垫" + h.Advance.Words() + "，到了退回；\n没发够就少退"
+		return "您家先垫" + h.Advance.Words() + "；\n到了退回，没发够就少退"
 	case p.AdvancedBy == model.AdvancedByFirm:
 		return "已经减掉，施工单位先垫；\n没发够，会请各家补"
 	case p.hasOverrunClause():

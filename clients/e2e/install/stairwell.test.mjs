@@ -85,10 +85,24 @@ async function sitDown(username) {
 /** Imports the list and binds each owner by her number. Returns the homes' ids by room, and the stairwell's id. */
 async function moveIn() {
   const rows = ROOMS.map((room, i) =>
-    [ESTATE, '城东社区', '1栋', '1单元', room[0], room, 75.4, '赵钱孙李周吴郑王冯陈褚卫'[i] + '测试', '19900000' + room].join(),
+    [
+      ESTATE,
+      '城东社区',
+      '1栋',
+      '1单元',
+      room[0],
+      room,
+      75.4,
+      '赵钱孙李周吴郑王冯陈褚卫'[i] + '测试',
+      '19900000' + room,
+    ].join(),
   )
   const body = new FormData()
-  body.append('file', new Blob([['小区,社区,楼栋,单元,楼层,房号,面积,产权人,联系电话', ...rows].join('\n')]), '名册.csv')
+  body.append(
+    'file',
+    new Blob([['小区,社区,楼栋,单元,楼层,房号,面积,产权人,联系电话', ...rows].join('\n')]),
+    '名册.csv',
+  )
   const headers = { Authorization: 'Bearer ' + (await newToken()) }
   const answer = await fetch(base + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
   const [estate] = (await answer.json()).estates
@@ -241,7 +255,9 @@ async function takePayments({ page }, colleague, rooms) {
     await page.keyboard.type(room + '\n')
     await findEntry(page).getByLabel('金额').and(page.locator(':focus')).waitFor()
     await page.keyboard.press('Enter')
-    await findEntry(page).getByText(new RegExp('已登记 .*' + room)).waitFor()
+    await findEntry(page)
+      .getByText(new RegExp('已登记 .*' + room))
+      .waitFor()
   }
   await colleague.page.reload()
   await colleague.press(BOOK)

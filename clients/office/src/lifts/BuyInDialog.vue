@@ -57,7 +57,9 @@ const propose = useAction(async () => {
           <option value="judgment">法院判决</option>
         </select>
       </label>
-      <label v-if="basis !== 'plan'">每户补缴（元，不含垫付的补贴）<HundredthsInput v-model="price" unit="元" required /></label>
+      <label v-if="basis !== 'plan'"
+        >每户补缴（元，不含垫付的补贴）<HundredthsInput v-model="price" unit="元" required
+      /></label>
       <label v-if="basis === 'judgment'" class="w">
         法院和案号（印在协议上，不写姓名）<input v-model.trim="judgment" class="in" maxlength="100" required />
       </label>

@@ -136,10 +136,7 @@ const scansOf = ({ state }: Row, kind: Signature['kind']): string[] =>
             </th>
             <td>
               <RouterLink :to="'/homes/' + row.property_id">{{ row.room }}</RouterLink>
-              <span
-                v-if="page.organiser?.confirmed && page.organiser.property_id === row.property_id"
-                class="tag none"
-              >
+              <span v-if="page.organiser?.confirmed && page.organiser.property_id === row.property_id" class="tag none">
                 牵头人
               </span>
               <span v-if="tagOf(row)" class="tag wait">{{ tagOf(row) }}</span>

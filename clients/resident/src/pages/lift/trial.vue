@@ -95,7 +95,10 @@ function choose(id: string): void {
 function propose(): void {
   if (!isCurrent.value) return
   const body = { ...prices.value!, propose: true }
-  write.submit('您的试算', 'lift/trial', 'post', '/api/v1/units/{unit_id}/lift-trial', { path: { unit_id: place.unit_id }, body })
+  write.submit('您的试算', 'lift/trial', 'post', '/api/v1/units/{unit_id}/lift-trial', {
+    path: { unit_id: place.unit_id },
+    body,
+  })
 }
 
 watch(() => JSON.stringify(prices.value), computeSoon)
