@@ -388,6 +388,10 @@ var intendedDifferences = map[string]string{
 	`/staff/projects/\w+ \.allowed has 6 items, and had 5$`: "stop replaces may_stop",
 
 	`/pledges\S* \.items\.sources\.received_fen is [1-9]\S*, and was 0$`: "a refund stands beside 已收, and is not taken off",
+
+	`/lift-plans/\w+/page \.steps\.items\.status is \w+, and was waiting$`: "the records complete a lift's early steps",
+	`/lift-plans/\w+/page \.steps\.items\.(needs|unmet) has `:              "those steps need no entry, and hold up no later one",
+	`\.way\.next\.link is /lifts/\S+, and was /funds/lift/`:                "a lift's page holds its money",
 }
 
 func isIntended(difference string) bool {

@@ -68,8 +68,9 @@ var stepTiers = [][]stepCode{
 	{stepSign, stepAnswerTopUp},
 	{stepPledge, stepPay, stepSettleDispute},
 	{stepAnswerCase, stepAnswerBinding},
-	{stepCheckRoll, stepReadNotice, stepReadPlan, stepAnswerSurvey, stepRateCase},
+	{stepCheckRoll, stepReadNotice, stepAnswerSurvey, stepRateCase},
 	{stepCollectRefund},
+	{stepReadPlan},
 }
 
 func (s *nextStep) findTier() int {

@@ -95,6 +95,9 @@ func (s *Server) setHooks() {
 
 // notifyNewOwner tells a newly verified owner of her stairwell's lift, and of what her home owes for it.
 func (s *Server) notifyNewOwner(tx *gorm.DB, b *model.Binding) error {
+	if hasLift, err := lifts.HasLift(tx, b.PropertyID); err != nil || !hasLift {
+		return err
+	}
 	if err := s.Lifts.NotifyNewOwner(tx, b); err != nil {
 		return err
 	}

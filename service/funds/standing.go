@@ -154,7 +154,10 @@ func (s *planState) shareOf(propertyID string) *model.LiftShare {
 	if s == nil {
 		return &model.LiftShare{}
 	}
-	return cmp.Or(s.Plan.Share(propertyID), &model.LiftShare{})
+	if h := s.Home(propertyID); h != nil {
+		return &h.Share
+	}
+	return &model.LiftShare{}
 }
 
 // joinsLift reports whether a home takes part in the lift plan. A nil s means that the money is for an estate's works,

@@ -11,6 +11,16 @@ import (
 const unbuiltPlansOfHome = `SELECT p.* FROM properties h CROSS JOIN lift_plans p ON p.unit_id = h.unit_id
 WHERE h.id = ? AND p.stage = 'open' AND NOT ` + WorksRecorded + " ORDER BY p.created_at, p.id"
 
+const liftOfHome = `SELECT EXISTS (SELECT 1 FROM lift_plans p WHERE p.unit_id = h.unit_id)
+OR EXISTS (SELECT 1 FROM lift_organisers o WHERE o.unit_id = h.unit_id)
+OR EXISTS (SELECT 1 FROM lift_shares s WHERE s.property_id = h.id) FROM properties h WHERE h.id = ?`
+
+// HasLift reports whether a home has ever been in a lift plan, or its stairwell has a plan or an organiser. Most homes
+// have not, and their new owners need no further query.
+func HasLift(db *gorm.DB, propertyID string) (bool, error) {
+	return store.Value[bool](db, "whether home "+propertyID+" has a lift", liftOfHome, propertyID)
+}
+
 // NotifyNewOwner tells an owner who has just been verified of her stairwell's organiser and plans, which were announced
 // before she could hear of them.
 func (s *Service) NotifyNewOwner(tx *gorm.DB, b *model.Binding) error {

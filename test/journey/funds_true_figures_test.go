@@ -83,7 +83,7 @@ func TestAWithdrawnLiftShowsItsReasonAndTheRefundOnTheHomeScreen(t *testing.T) {
 		l.giveUp()
 		home := l.Get(l.owners[0], "/api/v1/me/home").Want(200).Has("电梯方案撤回了，估计退您家48,000元", "社区先算账，再退钱")
 		wantAt(t, home, "管线迁不了", "homes", 0, "withdrawn_lift", "reason")
-		l.wantPhoneSteps(l.owners[0], "collect_refund 48000")
+		l.wantPhoneSteps(l.owners[0], "collect_refund 48000", "read_plan") // the stairwell has another variant
 		l.wantNext("given_up", "settle_again", false)
 		wantAt(t, l.Get(l.owners[5], "/api/v1/lift-plans/"+l.plan+"/my-share").Want(200), "管线迁不了", "withdrawal_reason")
 

@@ -68,7 +68,7 @@ func TestAnOwnerGoesFromWishToSignatureWithOneQuestion(t *testing.T) {
 	eachPlannedLift(t, func(_ *testing.T, l *liftAccount) {
 		owner := l.owners[0]
 		l.wantPhoneSteps(owner, "answer_share 60000")
-		l.wantPhoneSteps(l.owners[5]) // it has no share
+		l.wantPhoneSteps(l.owners[5], "read_plan") // it has no share
 		l.wantAnswer(l.owners[5], l.plan, "", false)
 
 		pledge := l.sayWilling(owner, l.plan, 0, nil).Want(200).Text("id")

@@ -41,6 +41,8 @@ func TestAnOwnerTriesPricesAndNothingIsStored(t *testing.T) {
 		w.tryPrice("301", fields{"preset_id": presets.Text("presets", 1, "id")}).Code(422, "preset_unfit")
 		w.exec("UPDATE properties SET room = '东户', floor = NULL WHERE id = ?", w.homeAt("602"))
 		w.tryPrice("301", nil).Code(422, "floor_unknown")
+		w.exec("DELETE FROM lift_presets")
+		w.tryPrice("301", nil).Code(409, "no_preset")
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"gongdi/model"
 	"gongdi/service/complaints"
 	"gongdi/service/doubts"
+	liftservice "gongdi/service/lifts"
 	"gongdi/service/notices"
 	"gongdi/service/outside"
 	"gongdi/service/reporting"
@@ -80,7 +81,21 @@ func (c *planChecker) readParts(caller model.Caller, plan *reporting.HomeScreen)
 	apitest.Check(c.T, err)
 	entries, err := c.Doubts.ListOwn(ctx, caller.ID)
 	apitest.Check(c.T, err)
+	homes, err := c.Bindings.BindingsOf(ctx, caller.ID)
+	apitest.Check(c.T, err)
+	var wishes []liftservice.HomeWish
+	for _, b := range homes {
+		if b.Status == model.BindingVerified && slices.Contains(plan.Units, b.UnitID) {
+			own, err := c.Lifts.ListHomeWishes(ctx, []string{b.PropertyID})
+			apitest.Check(c.T, err)
+			wishes = append(wishes, own...)
+		}
+	}
 	return map[string]bool{
+		"HasLiftWishes":    slices.ContainsFunc(wishes, func(w liftservice.HomeWish) bool { return w.IsGiven }),
+		"HasDeferredLifts": slices.ContainsFunc(wishes, func(w liftservice.HomeWish) bool { return w.IsDeferred }),
+		"LeadsLift":        hasRows(c.Lifts.ListLedHomes(ctx, caller.ID)),
+
 		"HasUnseenEntries": slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Unseen }),
 		"HasDoubts":        slices.ContainsFunc(entries, func(e doubts.OwnEntry) bool { return e.Status != "" }),
 
@@ -121,6 +136,10 @@ func TestTheHomeScreenSkipsOnlyWhatItsGeneralQueriesFindEmpty(t *testing.T) {
 		p.playSingleEvents()
 		p.exec("UPDATE lift_plans SET stage = 'withdrawn'")
 		c.checkResidents("the lift plans were withdrawn")
+		leader := p.bind("leader", p.home(1), "owner")
+		p.Put(leader, "/api/v1/units/"+p.unit+"/organiser", object{"volunteer": true}).Want(200)
+		p.Put(p.clerk, staffAPI+"units/"+p.unit+"/organiser", object{"confirmed": true}).Want(204)
+		p.Put(p.clerk, staffAPI+"units/"+p.unit+"/lift-deferral", object{"reason": "管线迁不了"}).Want(204)
 		p.exec("UPDATE properties SET retired_at = ? WHERE id = ?", p.Now().UTC(), p.home(0))
 		c.checkResidents("a home was retired")
 		p.Wait(3 * 365 * 24 * time.Hour)
