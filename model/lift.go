@@ -246,7 +246,7 @@ type LiftShare struct {
 	Advance quantity.Fen `json:",omitempty"`
 }
 
-// Bill returns what the home signs for and is asked to pay: its share, and its part of a subsidy that the homes advance.
+// Bill returns what the home signs for and is asked to pay: its share, and its part of an advanced subsidy.
 func (s *LiftShare) Bill() quantity.Fen { return s.Fen + s.Advance }
 
 // Pays reports whether the home has anything to pay.

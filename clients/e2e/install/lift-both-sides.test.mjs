@@ -215,10 +215,10 @@ async function recordSteps({ page, dialog, next, send }, checkStage) {
 }
 
 async function seeSite(owner, picture) {
-  await owner.sees(new RegExp('装在哪里\\s*' + SITE.电梯位置))
+  await owner.sees(new RegExp('装在哪里[：\\s]*' + SITE.电梯位置))
   const drawing = await owner.page.locator('.lift-site:visible img').elementHandle()
   await owner.page.waitForFunction((image) => image.naturalWidth > 1, drawing)
-  await owner.reads(new RegExp('有多大\\s*' + SITE.规格和停靠站), picture)
+  await owner.reads(new RegExp('有多大[：\\s]*' + SITE.规格和停靠站), picture)
 }
 
 async function answerQuestion({ page }, owner) {

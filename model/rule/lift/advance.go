@@ -7,7 +7,7 @@ import (
 )
 
 // returnAdvance returns the step that gives the homes their advance back once the subsidy has arrived: the settlement
-// that fixes each refund. A lift that was settled earlier needs no such step, since the subsidy outdates its settlement.
+// that fixes each refund. A lift settled earlier needs no such step, since the subsidy outdates its settlement.
 func (f *Facts) returnAdvance() *way.Step {
 	if f.Advanced == 0 || f.Money.Subsidy == 0 || f.Money.SettledOn != "" || f.Money.Paid == 0 {
 		return nil
