@@ -7,7 +7,8 @@ CREATE TABLE lift_organisers (
   shows_phone BOOLEAN NOT NULL,
   volunteered_at DATETIME(3) NOT NULL,
   confirmed_by VARCHAR(26) NOT NULL,
-  confirmed_at DATETIME(3) NULL
+  confirmed_at DATETIME(3) NULL,
+  lock_version BIGINT NOT NULL DEFAULT 0
 );
 CREATE INDEX lift_organisers_resident ON lift_organisers (resident_id);
 -- The estimate that an organiser has handed to the community.
