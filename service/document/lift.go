@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 )
@@ -302,7 +301,7 @@ func LiftCompensation(w io.Writer, p LiftPaper) error {
 func LiftSignatures(w io.Writer, p LiftPaper) error {
 	return p.writePaper(w, "加装电梯费用分摊协议签字表", func(s *sheet) {
 		s.drawFacts(fact{"方案", fmt.Sprintf("%s（第 %d 版）", p.Title, p.Version)},
-			fact{"分摊总额", p.ToShare.String() + " 元"}, p.advanceFact())
+			fact{"分摊总额", p.describeTotal()})
 		read := fmt.Sprintf("本户已阅读第 %d 版《加装电梯费用分摊协议》", p.Version)
 		if len(p.Clauses) > 0 {
 			read += fmt.Sprintf("（含补充条款 %d 条）", len(p.Clauses))
@@ -310,14 +309,12 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 		if p.hasOverrunClause() {
 			read += "，知悉其中关于超支和补贴不足的约定"
 		}
-		amount := "出资（元）"
 		if p.AdvancedBy == model.AdvancedByHomes {
-			read += "，知悉下列金额含垫付的补贴"
-			amount = "先交（元）"
+			read += "，知悉先交的金额含垫付的补贴"
 		}
 		s.drawParagraph(read + "，同意按下列金额出资。" + lapseWords)
-		t := table{columns: []column{{"房屋", 4, flushLeft}, {amount, 2.4, flushRight}, {"产权人签名（单位盖章）", 4.4, centred},
-			{"日期", 2.6, centred}}}
+		t := table{columns: slices.Concat([]column{{"房屋", 4, flushLeft}}, p.signedColumns(),
+			[]column{{"产权人签名（单位盖章）", 4.4, centred}, {"日期", 3, centred}})}
 		for _, h := range p.Homes {
 			sign, on := "\n", ""
 			switch {
@@ -336,9 +333,9 @@ func LiftSignatures(w io.Writer, p LiftPaper) error {
 			case h.bill() == 0:
 				sign = "（不出资）\n"
 			}
-			t.rows = append(t.rows, []string{h.Label, h.bill().String(), sign, on})
+			t.rows = append(t.rows, slices.Concat([]string{h.Label}, p.signedSums(h), []string{sign, on}))
 		}
-		t.rows = append(t.rows, []string{"合计", slicex.Sum(p.Homes, LiftHome.bill).String(), "", ""})
+		t.rows = append(t.rows, slices.Concat([]string{"合计"}, p.signedSums(p.sumHomes()), []string{"", ""}))
 		s.tableAndEnd(t, closingBlock{words: []string{p.fingerprint()}, offices: []string{"收集人", "见证人"}})
 	})
 }

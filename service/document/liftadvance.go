@@ -1,6 +1,8 @@
 package document
 
 import (
+	"fmt"
+
 	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
@@ -17,22 +19,44 @@ var advanceClauses = map[model.Advancer]string{
 
 const advanceLead = "补贴到账以前由出资各户垫付。各户先交的金额如下："
 
-var advancerNames = map[model.Advancer]string{model.AdvancedByHomes: "各户", model.AdvancedByFirm: "施工单位"}
-
 func (h LiftHome) bill() quantity.Fen { return h.Fen + h.Advance }
 
-// advanceFact says who advances the subsidy. It is empty, and so not drawn, if the plan does not say.
-func (p LiftPaper) advanceFact() fact {
-	if p.AdvancedBy == "" {
-		return fact{}
+// describeTotal returns what the homes share, with who advances the subsidy if the plan says so.
+func (p LiftPaper) describeTotal() string {
+	switch p.AdvancedBy {
+	case model.AdvancedByHomes:
+		return fmt.Sprintf("%s 元，另垫付补贴 %s 元，共先交 %s 元", p.ToShare, p.Subsidy, p.ToShare+p.Subsidy)
+	case model.AdvancedByFirm:
+		return fmt.Sprintf("%s 元；补贴 %s 元由施工单位垫付", p.ToShare, p.Subsidy)
 	}
-	return fact{"补贴", p.Subsidy.String() + " 元，由" + advancerNames[p.AdvancedBy] + "垫付"}
+	return p.ToShare.String() + " 元"
+}
+
+// signedColumns returns the signature sheet's columns of sums, which signedSums fills.
+func (p LiftPaper) signedColumns() []column {
+	if p.AdvancedBy == model.AdvancedByHomes {
+		return []column{{"先交（元）", 2.6, flushRight}, {"实出（元）", 2.6, flushRight}}
+	}
+	return []column{{"出资（元）", 2.4, flushRight}}
+}
+
+func (p LiftPaper) signedSums(h LiftHome) []string {
+	if p.AdvancedBy == model.AdvancedByHomes {
+		return []string{h.bill().String(), h.Fen.String()}
+	}
+	return []string{h.Fen.String()}
+}
+
+// sumHomes returns the row of totals.
+func (p LiftPaper) sumHomes() LiftHome {
+	advances := slicex.Sum(p.Homes, func(h LiftHome) quantity.Fen { return h.Advance })
+	return LiftHome{Label: "合计", Fen: p.ToShare, Advance: advances}
 }
 
 // listAdvances returns the homes that pay, followed by their total.
 func (p LiftPaper) listAdvances() []LiftHome {
 	paying := slicex.Filter(p.Homes, func(h LiftHome) bool { return h.bill() > 0 })
-	return append(paying, LiftHome{Label: "合计", Fen: p.ToShare, Advance: p.Subsidy})
+	return append(paying, p.sumHomes())
 }
 
 func (p LiftPaper) advanceTable() table {

@@ -105,7 +105,10 @@ func TestThePlainLinesSayOnlyWhatTheTextSays(t *testing.T) {
 func TestTheSignatureSheetOfTwelveHomesStaysOnOnePage(t *testing.T) {
 	p := liftPaper(12)
 	p.Clauses = []string{"一楼住户不承担电费。"}
-	if pages := pagesOf(t, func(w io.Writer) error { return LiftSignatures(w, p) }); len(pages) != 1 {
-		t.Errorf("%d pages", len(pages))
+	for _, advancer := range []model.Advancer{"", model.AdvancedByHomes, model.AdvancedByFirm} {
+		p.AdvancedBy = advancer
+		if pages := pagesOf(t, func(w io.Writer) error { return LiftSignatures(w, p) }); len(pages) != 1 {
+			t.Errorf("advanced by %q: %d pages", advancer, len(pages))
+		}
 	}
 }

@@ -74,7 +74,7 @@ func TestHomesAdvanceTheSubsidyAndGetItBack(t *testing.T) {
 			}
 		}
 		for paper, want := range map[string]string{"agreement": "本户签署金额为出资与垫付之和", "shares": "115,685.00",
-			"signatures": "590,000.00"} {
+			"signatures": "共先交 590,000.00"} {
 			if text := printedWords(t, l.Get(l.clerk, l.at("/"+paper+".pdf"))); !strings.Contains(text, want) {
 				t.Errorf("the %s lacks %s: %s", paper, want, text)
 			}

@@ -52,8 +52,8 @@ test('she refuses, reads the answer, and accepts the sum after all', async (t) =
   await p.tap('提交：接受，但不太满意')
   await p.sees('您说：接受，但不太满意')
 
-  await p.go('lift/share?id=' + plan.id)
-  await p.tap('给您家补偿')
+  await p.go('lift/steps?id=' + plan.id)
+  await p.tap('您家说了不接受补偿，想改')
   await p.tap('想改一改')
   await p.tap('接受')
   await p.sees('记下了，您家接受补偿')

@@ -34,6 +34,7 @@ const twins = computed((): Twin[] => (isWaiting.value ? (props.row.voucher?.twin
 const hasPaperLine = computed((): boolean => !!props.isNarrow && (props.showsPaper || !props.row.isUsual))
 // Beside a refund or a reversal, the share would be taken for what goes back.
 const asked = computed(() => (props.row.voucher?.kind === 'receipt' ? props.row.voucher.asked_fen : undefined))
+const hasPaidBefore = computed((): boolean => (asked.value ?? 0) + (excess.value ?? 0) > paper.value.amount_fen)
 const sum = computed(() => (props.isNarrow ? shortYuan : yuan))
 const rejectWord = computed((): string => (paper.value.may_check ? '退回' : '撤回'))
 
@@ -80,7 +81,7 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
       <td class="n soft">{{ asked === undefined ? '' : sum(asked) }}</td>
       <td class="n" :class="{ open: isWaiting }">{{ sum(paper.amount_fen) }}</td>
       <td class="state">
-        <span v-if="excess" class="amber">多 {{ shortYuan(excess) }} 元</span>
+        <span v-if="excess" class="amber">多 {{ shortYuan(excess) }} 元{{ hasPaidBefore ? '（连同已交的）' : '' }}</span>
         <span v-else-if="isNarrow && paper.may_check" class="soft enterer">{{ paper.entered_staff.name }}登记</span>
         <span v-else-if="isBeingReversed" class="tag wait">冲销中</span>
         <span v-else class="tag" :class="LOOKS[paper.status] ?? 'none'">{{ CODES.voucher_status[paper.status] }}</span>

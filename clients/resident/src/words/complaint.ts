@@ -98,6 +98,7 @@ export function eventsOf(c: Case): Event[] {
         return { at: s.at, words: (c.lift_plan_id ? concernSteps[s.step] : undefined) ?? steps[s.step]('', '您'), verdict }
       }
       if (s.step === 'reopen' && c.progress) return { at: s.at, words: `有人说${verdictsOf(c).bad}，重新办` }
+      if (s.step === 'archive' && c.lift_plan_id && s.detail) return { at: s.at, words: s.detail + '，这件事了结了' }
       if (s.step === 'lift-danger' && s.by === 'resident') return { at: s.at, words: '已经没事了，改成按平常的事办' }
       const words = steps[s.step]?.(s.assigned_to || s.department || progressOf(c).department.name, c.joined ? '邻居' : '您')
       if (s.step === 'lift-danger' && c.danger) return { at: s.at, words } // it is a danger again

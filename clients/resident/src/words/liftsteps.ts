@@ -43,7 +43,7 @@ export function whyNothingToPay(mine: Share): string {
   if (mine.ended) return sayEnded(mine)
   if (mine.suspended) return liftSuspended
   if (mine.shares_hidden) return '装电梯出钱的事，只问房主'
-  const given = sayCompensation(mine.compensation_fen)
+  const given = mine.compensation?.answer === 'refused' ? '' : sayCompensation(mine.compensation_fen)
   if (!mine.joins) return '您家不参加，不用出钱' + given
   return sumToPay(mine) ? '' : '装电梯，您家不用出钱' + given
 }

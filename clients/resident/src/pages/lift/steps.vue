@@ -17,6 +17,7 @@ import { usePledges, useShare } from '../../use/lift'
 import { useOrganiser } from '../../use/organiser'
 import { sumToPay } from '../../words/advance'
 import { yuan } from '../../words/amounts'
+import { whyNoCompensationQuestion } from '../../words/compensation'
 import { sayPledgeInDoubt } from '../../words/entries'
 import { maySign, sayAdvance, sayAnswer, sayIdle, sayReason, sayStanding, whyNothingToPay } from '../../words/liftsteps'
 import { headOfPledge, pledgeFor } from '../../words/pledge'
@@ -78,6 +79,8 @@ const link = computed(() => {
   const own = mine.value!
   if (own.other_in_force) return { words: '看定下的方案', page: 'lift/steps', params: { id: own.other_in_force } }
   if (own.refused && maySign(own)) return { words: '改主意了，想签', page: 'lift/sign', params: { again: '1' } }
+  if (own.compensation?.answer === 'refused' && !whyNoCompensationQuestion(own))
+    return { words: '您家说了不接受补偿，想改', page: 'lift/consent', params: { about: 'compensation' } }
   if (own.may_answer) return { words: sayAnswer(own) || '说说您家愿不愿意', page: 'lift/wish' }
   if (!pledge.value) return undefined
   const words = sayPledgeInDoubt(pledge.value, own.denied) || headOfPledge(pledge.value, !!own.agreement?.accept)

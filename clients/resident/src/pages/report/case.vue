@@ -215,7 +215,7 @@ function reportAnew() {
       <view class="quote">{{ said.said }}</view>
     </view>
     <view v-if="rating" class="lead plain">{{ rating }}</view>
-    <button v-if="mayReopen" class="more" @click="verdict = 'bad'">{{ labels.bad }}，请重新办 ›</button>
+    <button v-if="mayReopen" class="more" @click="verdict = 'bad'">{{ data.lift_plan_id ? '还有意见' : labels.bad }}，请重新办 ›</button>
     <button v-else-if="onlyRated" class="more" @click="reportAnew">还要人来办，另外反映 ›</button>
     <FileGallery :files="pictures" />
     <view v-if="related.length" class="paper list">
