@@ -81,7 +81,9 @@ async function answer(answered: Twin[], same: boolean): Promise<void> {
       <td class="n soft">{{ asked === undefined ? '' : sum(asked) }}</td>
       <td class="n" :class="{ open: isWaiting }">{{ sum(paper.amount_fen) }}</td>
       <td class="state">
-        <span v-if="excess" class="amber">多 {{ shortYuan(excess) }} 元{{ hasPaidBefore ? '（连同已交的）' : '' }}</span>
+        <span v-if="excess" class="amber"
+          >多 {{ shortYuan(excess) }} 元{{ hasPaidBefore ? '（连同已交的）' : '' }}</span
+        >
         <span v-else-if="isNarrow && paper.may_check" class="soft enterer">{{ paper.entered_staff.name }}登记</span>
         <span v-else-if="isBeingReversed" class="tag wait">冲销中</span>
         <span v-else class="tag" :class="LOOKS[paper.status] ?? 'none'">{{ CODES.voucher_status[paper.status] }}</span>
