@@ -211,14 +211,36 @@ var rights = map[Right][]Role{
 	Search:        {RoleStreet, RoleCommunity, RoleGrid, RoleDepartment, RoleCounty},
 }
 
-// sharedRights are the permissions that affect every street of an installation. If several streets share the
-// installation, an account that belongs to one of them has none of these.
+// sharedRights are the permissions that affect the whole installation, such as its backups. Only an account whose area
+// covers the installation has them.
 var sharedRights = []Right{ManageCounty, ReadSystem, ManageSystem, EditCalendar}
 
-// May reports whether the caller's role has the permission. If several streets share the installation, an account that
-// belongs to one of them is denied the permissions that affect them all.
+// streetRights are the permissions that affect a whole street, such as its settings and its assessment. An account that
+// is limited to a community has none of them.
+var streetRights = []Right{
+	SetRouting, EditPresets, EditCatalogue, SetCommitteeRules, ManageMessages, ConductAssessments,
+}
+
+// May reports whether the caller's role has the permission, and the caller's area covers all that it affects.
 func (c Caller) May(right Right) bool {
-	return c.Role.May(right) && (!c.AmongStreets || !slices.Contains(sharedRights, right))
+	switch {
+	case !c.Role.May(right):
+		return false
+	case slices.Contains(sharedRights, right):
+		return c.CoversInstallation()
+	case slices.Contains(streetRights, right):
+		return !c.IsLimitedToCommunity()
+	}
+	return true
+}
+
+// CoversInstallation reports whether the caller's area is the county, or the installation's only street.
+func (c Caller) CoversInstallation() bool { return !c.AmongStreets && !c.IsLimitedToCommunity() }
+
+// IsLimitedToCommunity reports whether the caller's area is one community, whatever the caller's role.
+func (c Caller) IsLimitedToCommunity() bool {
+	street := StreetOf(c.AreaCode)
+	return street != "" && street != c.AreaCode
 }
 
 // Rights returns the caller's permissions in alphabetical order.

@@ -78,7 +78,7 @@ func tableArea(caller model.Caller) string {
 }
 
 // ownUnit returns the community or department whose assessment row the caller may see. all is true for street and
-// county staff, who see every row.
+// county staff, who see every row unless their account is limited to a community.
 func ownUnit(caller model.Caller) (unit model.Assessed, all bool) {
 	switch caller.Role {
 	case model.RoleCommunity:
@@ -86,6 +86,9 @@ func ownUnit(caller model.Caller) (unit model.Assessed, all bool) {
 	case model.RoleDepartment:
 		return model.Assessed{UnitKind: assess.Department, UnitCode: caller.Department}, false
 	case model.RoleStreet, model.RoleCounty:
+		if caller.IsLimitedToCommunity() {
+			return model.Assessed{UnitKind: assess.Community, UnitCode: caller.AreaCode}, false
+		}
 		return model.Assessed{}, true
 	case model.RoleGrid, model.RoleAuditor, model.RoleAdmin:
 	}

@@ -106,9 +106,9 @@ const withUnit = `x.*, COALESCE((SELECT a.name FROM areas a WHERE x.unit_kind = 
 x.unit_code) AS unit_name`
 
 // visibleTo returns the SQL conditions that select the supervision visits (督查) or joint meeting decisions (议定事项) that
-// match the filter and that the caller may see. County staff see all of them. Street staff see those recorded by their
-// street, and the county's records about departments or about the street's communities. Staff of a community or
-// department see only records for which their own office is responsible.
+// match the filter and that the caller may see. An account of the whole county sees all of them. An account of a street
+// sees those recorded by the street, and the county's records about departments or about the street's communities. An
+// account of a community or department sees only records for which that unit is responsible.
 func (s *Service) visibleTo(caller model.Caller, n Filter) (conditions string, args []any) {
 	area := tableArea(caller)
 	parts := []string{"(x.area_code BETWEEN ? OR SUBSTR(?, 1, LENGTH(x.area_code)) = x.area_code)"}
@@ -118,7 +118,7 @@ func (s *Service) visibleTo(caller model.Caller, n Filter) (conditions string, a
 	}
 	if unit, all := ownUnit(caller); !all {
 		add("x.unit_kind = ? AND x.unit_code = ?", unit.UnitKind, unit.UnitCode)
-	} else if caller.Role == model.RoleStreet {
+	} else {
 		add("(x.unit_kind = 'department' OR x.unit_code BETWEEN ?)", access.Area(area))
 	}
 	if n.id != "" {

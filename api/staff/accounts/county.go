@@ -80,7 +80,7 @@ func (h *handlers) showCounty(ctx context.Context, _ *struct{}) (*api.Body[count
 		return nil, err
 	}
 	return api.Answer(countyBody{
-		Code: d.County.Code, Name: d.County.Name, EditsShared: d.ScopeOf(api.Caller(ctx)) == "", MayAdopt: mayAdopt,
+		Code: d.County.Code, Name: d.County.Name, EditsShared: api.Caller(ctx).CoversInstallation(), MayAdopt: mayAdopt,
 		CountyProfile: CountyProfile{PolicyTitle: p.Policy.Title, PolicyNumber: p.Policy.Number,
 			BuiltUntil: p.BuiltUntil, HideRanks: p.HideRanks},
 	}), nil

@@ -31,7 +31,7 @@ type memberBody struct {
 	MustEnrol       bool `json:"must_enrol_totp,omitempty" doc:"true if a second factor must be set up before the account can do anything else"`
 
 	Department string        `json:"department,omitempty" doc:"for an account that acts for a department: the department's code"`
-	Rights     []model.Right `json:"rights" doc:"the rights of the account's role; a menu should show only what they allow. New rights may be added"`
+	Rights     []model.Right `json:"rights" doc:"the rights of the account's role, as far as its area allows them; a menu should show only what they allow. New rights may be added"`
 
 	IdleSeconds int `json:"idle_seconds" doc:"the number of seconds without use after which the session ends; a request with X-Unattended: true does not count as use"`
 
@@ -100,8 +100,9 @@ func (h *handlers) changePassword(ctx context.Context, in *struct {
 }
 
 func (h *handlers) newMemberBody(a identity.Account) memberBody {
+	holder := model.Caller{Role: a.Role, AreaCode: a.AreaCode, AmongStreets: a.AmongStreets}
 	return memberBody{ID: a.ID, Username: a.Username, Name: a.Name, Role: a.Role, Area: a.AreaCode,
 		MustChange: a.MustChange, TOTP: a.TOTP, Department: a.Department,
 		PasswordExpired: a.PasswordExpired, MustEnrol: a.MustEnrol, IdleSeconds: int(h.Identity.IdleLimit().Seconds()),
-		Rights: model.Caller{Role: a.Role, AmongStreets: a.AmongStreets}.Rights(), Rehearsal: h.Identity.IsRehearsal}
+		Rights: holder.Rights(), Rehearsal: h.Identity.IsRehearsal}
 }

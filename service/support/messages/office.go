@@ -77,8 +77,8 @@ func NotifyAccount(tx *gorm.DB, staffID string, notification Notification, at ti
 }
 
 // administrators selects the accounts that administer the installation. With several streets these are the county's
-// administrators, if there are any.
-const administrators = activeAccounts + `a.role = @role AND (LENGTH(a.area_code) = 6
+// administrators, if there are any. An administrator who is limited to a community is never among them.
+const administrators = activeAccounts + `a.role = @role AND LENGTH(a.area_code) <= 9 AND (LENGTH(a.area_code) = 6
 OR NOT EXISTS (SELECT 1 FROM areas WHERE LENGTH(parent) = 6 AND added_later = 1)
 OR NOT EXISTS (SELECT 1 FROM staff c WHERE c.role = @role AND c.disabled_at IS NULL AND LENGTH(c.area_code) = 6))
 ORDER BY a.id`
