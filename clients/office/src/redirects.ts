@@ -27,3 +27,10 @@ export const toLiftMoney = redirectByServer('这个电梯方案', async ({ param
   const plan = await want(api.GET('/api/v1/staff/lift-plans/{id}', { params: { path: { id } } }))
   return { path: '/lifts/' + plan.unit_id, query: { do: params.part || 'entries', ...query, plan: id } }
 })
+
+/** Leads from the address of a project to its card on the estate's page. */
+export const toWorks = redirectByServer('这个项目', async ({ params, query }) => {
+  const id = String(params.id)
+  const project = await want(api.GET('/api/v1/staff/projects/{id}', { params: { path: { id } } }))
+  return { path: '/estates/' + project.estate_id, query: { ...query, project: id } }
+})

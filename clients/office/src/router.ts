@@ -1,5 +1,5 @@
 import { createRouter, createWebHashHistory, type LocationQueryRaw } from 'vue-router'
-import { toLiftMoney } from './redirects'
+import { toLiftMoney, toWorks } from './redirects'
 
 // Clerks have sent these addresses to their colleagues.
 const SENT_LINKS: Record<string, LocationQueryRaw> = { papers: { do: 'enter_papers' }, checks: { do: 'check_papers' }, conflicts: { tab: 'conflicts' }, receipts: { tab: 'receipts' } }
@@ -58,7 +58,7 @@ export const router = createRouter({
     { path: '/schemes/:id', component: () => import('./schemes/SchemePage.vue'), props: true },
     { path: '/projects', component: () => import('./projects/ProjectList.vue') },
     { path: '/projects/candidates', component: () => import('./projects/ProjectCandidates.vue') },
-    { path: '/projects/:id', component: () => import('./projects/ProjectPage.vue'), props: true },
+    { path: '/projects/:id', ...toWorks },
     { path: '/lifts', component: () => import('./board/LiftBoard.vue') },
     { path: '/lifts/presets', component: () => import('./lifts/PresetList.vue') },
     { path: '/lifts/new', component: () => import('./lifts/LiftDraft.vue') },

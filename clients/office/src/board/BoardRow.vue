@@ -78,7 +78,7 @@ const stageAge = computed((): string => {
       >
         {{ row.overdue_cases }} 件投诉超期
       </FigureLink>
-      <FigureLink v-if="row.late_problems" class="tag late" :to="'/projects/' + row.project_id" right="projects.read">
+      <FigureLink v-if="row.late_problems" class="tag late" :to="'/estates/' + row.estate_id" right="projects.read">
         {{ row.late_problems }} 个问题整改超期
       </FigureLink>
       <FigureLink

@@ -92,15 +92,6 @@ function leadOn(): void {
 .lacking-line {
   padding: 3px 20px;
 }
-.card.next-step > :deep(header) {
-  padding: 8px 20px;
-}
-.next-step :deep(header > .badge) {
-  display: none;
-}
-.next-step :deep(header .words h2) {
-  font-size: 19px;
-}
 .quiet > :deep(header .go) {
   border-color: var(--none);
   background: var(--surface);

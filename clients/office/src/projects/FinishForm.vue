@@ -1,18 +1,17 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import { want } from '../api/client'
 import DateField from '../parts/DateField.vue'
 import { dateOf, fullDay } from '../words'
 import { doneOf, nameDone, useProjectEdit, withDone } from './edit'
 import PaidField from './PaidField.vue'
 import StepDialog from './StepDialog.vue'
-import { changeTerms, describePlan, setActualDay, toBasisPoints, type Project } from './writes'
+import { addReport, allows, changeTerms, describePlan, setDates, toBasisPoints, type Project } from './writes'
 
 // The works are finished: the day, a progress of 100 %, what is paid, and how much of each line was done. The plan's
 // quantities are proposed, and stored only with the clerk's tick.
 const props = defineProps<{ project: Project }>()
 const ALL_DONE = 10_000
-const entersWorks = !!props.project.allowed?.includes('edit')
+const entersWorks = allows(props.project, 'edit')
 const edit = useProjectEdit(
   () => props.project,
   ({ dates, works }) => ({
@@ -25,36 +24,20 @@ const works = computed(() => (entersWorks ? edit.record.works : []))
 form.done = doneOf(works.value, (work) => work.quantity_hundredths || work.done_hundredths)
 const paid = ref<number | ''>('')
 
-const supplies = computed((): string[] => {
-  const lines = withDone(works.value, form.done)
-  const closesLines = lines.length > 0 && lines.every((work) => !work.quantity_hundredths || work.done_hundredths)
-  return ['finished', 'works_done', ...(closesLines ? ['works_at_zero'] : [])]
-})
-
 async function store(): Promise<void> {
-  const { id, works_done_bp: progress } = edit.record
   const day = form.actual_finished
-  await setActualDay(edit, 'finished', day)
+  await setDates(edit, { actual_finished: day })
   if (works.value.length) await changeTerms(edit, { works: withDone(works.value, form.done) })
   const paid_bp = toBasisPoints(paid.value)
-  if (progress === ALL_DONE && paid_bp === undefined) return
+  if (edit.record.works_done_bp === ALL_DONE && paid_bp === undefined) return
   // The report is today's, because the progress follows the latest one.
-  const body = { on: dateOf(), works_done_bp: ALL_DONE, paid_bp, text: `工程于${fullDay(day)}完工。` }
-  await want(edit.POST('/api/v1/staff/projects/{id}/reports', { params: { path: { id } }, body }))
+  await addReport(edit, { on: dateOf(), works_done_bp: ALL_DONE, paid_bp, text: `工程于${fullDay(day)}完工。` })
 }
 const typed = { form, paid }
 </script>
 
 <template>
-  <StepDialog
-    title="登记完工"
-    deed="保存"
-    :keep="typed"
-    :edit="edit"
-    :run="store"
-    :completion="project.completion"
-    :supplies="supplies"
-  >
+  <StepDialog title="登记完工" deed="保存" :keep="typed" :edit="edit" :run="store">
     <DateField
       v-model="form.actual_finished"
       label="完工日期"

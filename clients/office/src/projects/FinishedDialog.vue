@@ -9,17 +9,18 @@ import LoadState from '../parts/LoadState.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import { FINISHED_EFFECT, FINISHED_REMEDY, saveFinished, type DaysByEstate, type FinishedDays } from './finished'
 import FinishedFields from './FinishedFields.vue'
+import { loadProject } from './writes'
 
 // 早已完工 of one estate, or the correction of its days.
 const props = defineProps<{ estateId: string; name: string; corrects?: boolean }>()
-const emit = defineEmits<{ close: []; stored: [] }>()
+defineEmits<{ close: [] }>()
 const title = props.corrects ? '更正日期' : '早已完工'
 
 /** Reads the estate's page, which has the version, and then the days, which are its project's if it has one. */
 async function read(): Promise<EstatePage & { days: FinishedDays }> {
   const page = await want(api.GET('/api/v1/staff/estates/{id}/page', byId(props.estateId)))
   const id = page.way.project_id
-  const { dates } = id ? await want(api.GET('/api/v1/staff/projects/{id}', byId(id))) : { dates: undefined }
+  const { dates } = id ? await loadProject(id) : { dates: undefined }
   const accepted_on = dates?.accepted?.actual ?? page.estate.accepted_on ?? ''
   return Object.assign(page, { days: { accepted_on, handed_over_on: dates?.handed_over?.actual ?? '' } })
 }
@@ -34,11 +35,6 @@ const days = computed({
   get: (): DaysByEstate => ({ [props.estateId]: form }),
   set: (typed: DaysByEstate) => Object.assign(form, typed[props.estateId]),
 })
-
-async function save(): Promise<void> {
-  await saveFinished(edit, props.estateId, form)
-  emit('stored')
-}
 </script>
 
 <template>
@@ -48,7 +44,7 @@ async function save(): Promise<void> {
     :deed="corrects ? '保存' : '登记'"
     :keep="form"
     :edit="edit"
-    :run="save"
+    :run="() => saveFinished(edit, estateId, form)"
     @close="$emit('close')"
   >
     <p v-if="!corrects" class="w">用本系统以前已经改造完的小区，填这两个日期即可。</p>

@@ -1,6 +1,5 @@
 <script setup lang="ts">
 import { ref } from 'vue'
-import { want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
 import DateField from '../parts/DateField.vue'
 import FileField from '../parts/FileField.vue'
@@ -8,9 +7,9 @@ import { dateOf } from '../words'
 import { useProjectEdit } from './edit'
 import PaidField from './PaidField.vue'
 import StepDialog from './StepDialog.vue'
-import { toBasisPoints } from './writes'
+import { addReport, toBasisPoints, type Project } from './writes'
 
-const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
+const props = defineProps<{ project: Project }>()
 // A report sets the project's progress, so an old figure in the form would undo a colleague's.
 const edit = useProjectEdit(
   () => props.project,
@@ -21,12 +20,12 @@ const files = ref<File[]>([])
 
 async function store() {
   const body = { on: form.on, works_done_bp: Math.round(form.progress * 100), paid_bp: toBasisPoints(form.paid), text: form.text, file_ids: await uploadFiles(files.value) }
-  await want(edit.POST('/api/v1/staff/projects/{id}/reports', { params: { path: { id: props.project.id } }, body }))
+  await addReport(edit, body)
 }
 </script>
 
 <template>
-  <StepDialog title="上传进度" deed="上传" :keep="form" :edit="edit" :run="store" :completion="project.completion" :supplies="form.progress === 100 ? ['works_done'] : []">
+  <StepDialog title="上传进度" deed="上传" :keep="form" :edit="edit" :run="store">
     <label>工程做到（%）<input v-model.number="form.progress" type="number" min="0" max="100" step="0.01" required /></label>
     <PaidField v-model="form.paid" :project="project" />
     <DateField v-model="form.on" label="日期" required />

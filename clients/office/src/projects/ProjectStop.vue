@@ -6,7 +6,6 @@ import EndingButton from '../endings/EndingButton.vue'
 import type { Ending, EndingFields } from '../endings/endings'
 
 const props = defineProps<{ id: string }>()
-defineEmits<{ done: [] }>()
 
 const CAUSES = codes.stop_cause
 const cause = ref<keyof typeof CAUSES | ''>('')
@@ -19,14 +18,7 @@ function send(fields: EndingFields, dry_run: boolean): Promise<Ending> {
 </script>
 
 <template>
-  <EndingButton
-    words="终止项目"
-    day="终止日期"
-    papers="依据材料（选填）"
-    :send="send"
-    @open="cause = ''"
-    @done="$emit('done')"
-  >
+  <EndingButton words="终止项目" day="终止日期" papers="依据材料（选填）" :send="send" @open="cause = ''">
     <label>
       事由（告知居民）
       <select v-model="cause">

@@ -8,7 +8,6 @@ import { changeTerms } from './writes'
 
 // A project's zone (片区), and the money that its projects share.
 const props = defineProps<{ project: Schema['StaffProjectBody'] }>()
-const emit = defineEmits<{ changed: [] }>()
 
 const edit = useProjectEdit(
   () => props.project,
@@ -24,7 +23,6 @@ async function store(): Promise<void> {
   const { zone, number, shared } = form
   // A project that joins a zone must not overwrite money that the form has not shown.
   await changeTerms(edit, { zone, number, zone_budget: zone === edit.record.zone ? shared : undefined })
-  emit('changed')
 }
 </script>
 

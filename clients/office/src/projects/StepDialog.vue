@@ -1,74 +1,30 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
-import { asRefusal, Refusal } from '../api/refusal'
-import type { OpenEdit } from '../drafts/useEdit'
+import { onBeforeUnmount, onMounted, ref } from 'vue'
 import FormDialog from '../parts/FormDialog.vue'
-import { completeStep, type Completion } from './completion'
-import { useRequiredMarks } from './required'
 
-// A form that supplies facts to a step. If they are the last that the step awaits, it offers to complete the step.
-// The facts are stored first, so a refused completion loses nothing.
-const props = defineProps<{
-  title: string
-  deed: string
-  run: () => Promise<string | void> // resolves with a project's id if it has opened that project
-  edit?: OpenEdit
-  keep?: object
-  keepFor?: string
-  completion?: Completion
-  supplies?: string[] // the codes of the gaps that the form closes, as it is filled in now
-}>()
-const emit = defineEmits<{ close: []; stored: [] }>()
+// A FormDialog that marks its required fields, and puts the cursor into the first empty one. CSS alone cannot mark
+// them: the oldest browser that we support has no `:has()`.
+defineProps<{ title: string; deed: string; run: () => Promise<unknown> }>()
+const legend = ref<HTMLElement>()
+const findForm = () => legend.value!.closest('form')!
 
-const isWanted = ref(true)
-const isLast = computed((): boolean => {
-  const awaits = props.completion?.awaits
-  return !!awaits?.length && awaits.every((code) => props.supplies?.includes(code))
+function mark(): void {
+  for (const field of findForm().querySelectorAll<HTMLInputElement>('input, select, textarea'))
+    field.labels?.[0]?.toggleAttribute('data-required', field.required)
+}
+const observer = new MutationObserver(mark)
+onMounted(() => {
+  mark()
+  observer.observe(findForm().parentElement!, { childList: true, subtree: true, attributeFilter: ['required'] })
+  findForm().querySelector<HTMLElement>('[required]:invalid')?.focus()
 })
-const pending = ref<Completion>() // the facts are stored, and its completion has failed
-
-function explain(error: unknown): Refusal {
-  const { status, code, message, problem } = asRefusal(error)
-  const missing = (problem as { missing?: { message: string }[] }).missing?.map((gap) => gap.message)
-  return new Refusal(status, code, `未能确认完成：${missing?.join('；') ?? message}`)
-}
-
-async function store(): Promise<void> {
-  const completes = pending.value ?? (isLast.value && isWanted.value ? props.completion : undefined)
-  const openedId = pending.value ? undefined : await props.run()
-  const target = completes && { ...completes, project_id: openedId || completes.project_id }
-  try {
-    if (target) await completeStep(target.project_id, target.step)
-  } catch (error) {
-    pending.value = target
-    throw explain(error)
-  } finally {
-    emit('stored')
-  }
-}
-
-const start = ref<HTMLElement>()
-useRequiredMarks(() => start.value?.closest('form'))
+onBeforeUnmount(() => observer.disconnect())
 </script>
 
 <template>
-  <FormDialog
-    :title="title"
-    :deed="pending ? '再次确认' : deed"
-    :edit="edit"
-    :keep="keep"
-    :keep-for="keepFor"
-    :run="store"
-    @close="$emit('close')"
-  >
-    <p v-if="pending" class="told ok w" role="status">填写的内容已保存。</p>
-    <template v-else>
-      <p ref="start" class="legend w soft">带 * 的必须填写。</p>
-      <slot />
-      <p v-if="isLast" class="ticks told ok w">
-        <label class="w"><input v-model="isWanted" type="checkbox" /> 同时{{ completion!.words }}</label>
-      </p>
-    </template>
+  <FormDialog :title="title" :deed="deed" :run="run">
+    <p ref="legend" class="legend w soft">带 * 的必须填写。</p>
+    <slot />
   </FormDialog>
 </template>
 
@@ -80,8 +36,5 @@ useRequiredMarks(() => start.value?.closest('form'))
 :deep([data-required])::before {
   content: '* ';
   color: var(--brand);
-}
-.ticks {
-  margin: 0;
 }
 </style>

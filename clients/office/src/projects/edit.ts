@@ -6,7 +6,6 @@ import { CODES } from '../words'
 
 type Project = Schema['StaffProjectBody']
 type Work = Project['works'][number]
-type Milestone = { planned?: string; actual?: string }
 export type ProjectEdit = RecordEdit<Project>
 
 const MILESTONES = Object.keys(CODES.milestone)
@@ -14,7 +13,7 @@ const MILESTONES = Object.keys(CODES.milestone)
 /** Returns some milestones' days as fields, such as `planned_started` and `actual_started`. */
 export function daysOf(project: Project, milestones: string[]): Record<string, string> {
   const days = milestones.flatMap((name) => {
-    const { planned = '', actual = '' } = (project.dates as Record<string, Milestone>)[name] ?? {}
+    const { planned = '', actual = '' } = project.dates[name] ?? {}
     return [
       ['planned_' + name, planned],
       ['actual_' + name, actual],
@@ -23,13 +22,8 @@ export function daysOf(project: Project, milestones: string[]): Record<string, s
   return Object.fromEntries(days) as Record<string, string>
 }
 
-export function toDates(days: Record<string, string>, milestones: string[]): Record<string, Milestone> {
-  const read = (name: string): Milestone => ({
-    planned: days['planned_' + name] || undefined,
-    actual: days['actual_' + name] || undefined,
-  })
-  return Object.fromEntries(milestones.map((name) => [name, read(name)]))
-}
+export const nameDepartment = ({ name, retired }: Schema['ProjectsDepartment']): string =>
+  name + (retired ? '（已停用）' : '')
 
 /** Returns the amount of every source, also of those that give nothing. */
 export const moneyOf = (given: Record<string, number> = {}): Record<string, number> =>
@@ -55,7 +49,8 @@ const LABELS: Record<string, string> = {
   works_done_bp: '工程进度',
   paid_bp: '付款进度',
   progress: '工程进度',
-  paid: '工程款已付',
+  paid: '付款进度',
+  batch_year: '列入年度',
   on: '日期',
   text: '进展说明',
   total_fen: '总投资',
@@ -69,7 +64,8 @@ const LABELS: Record<string, string> = {
   works: '改造内容',
   class: '类别',
   item: '内容',
-  quantity: '数量',
+  quantity: '计划量',
+  done: '完成量',
   unit: '单位',
   result: '验收结论',
   opinion: '验收意见',

@@ -22,7 +22,7 @@ export const FINISHED_EFFECT =
   '小区在报表里算作已完工；进展表上的阶段是“评估”，接着做满意度调查、登记长效管理。各阶段都补齐并确认后，才显示“已完成”。'
 
 export const FINISHED_REMEDY =
-  '填错的，在项目页面点“更正日期”，或在“更多”里撤回项目；补登材料、进度以后就不能这样改了。'
+  '填错的，在小区页面的“工程”里点那个日期更正，或撤回项目；补登材料、进度以后就不能这样改了。'
 
 /** Reports whether a project's works have begun and nobody has entered their progress. */
 export const lacksProgress = ({ works_done_bp: done, dates }: Schema['StaffProjectBody']): boolean =>

@@ -1,53 +1,50 @@
 <script setup lang="ts">
-import { beginErrand, newEstateOwner } from '../way/errand'
-import OutsideButton from '../outside/OutsideButton.vue'
-import AffairCard from './AffairCard.vue'
+import { computed, ref } from 'vue'
+import LineIcon from '../parts/LineIcon.vue'
 import { listRunning, type Page } from './affairs'
 
-// What runs beside an estate's next step, and what its earlier stages lack.
+// What runs beside an estate's next step. The first rows are shown, and the others unfold in place.
 const props = defineProps<{ page: Page }>()
-
-function leadBack(): void {
-  const { estate, way } = props.page
-  if (way.next) beginErrand(newEstateOwner(estate.id, estate.name), way.next)
-}
+const FIRST = 2
+const rows = computed(() => listRunning(props.page))
+const isUnfolded = ref(false)
 </script>
 
 <template>
-  <AffairCard v-slot="{ row }" title="同时在办" icon="layers" :rows="listRunning(page)">
-    <div class="affair">
-      <span class="tag" :class="row.late ? 'late' : 'wait'">{{ row.tag }}</span>
-      <div>
-        <RouterLink :to="row.link">{{ row.name }}</RouterLink>
-        <small :class="{ late: row.late }">{{ row.state }}</small>
-      </div>
-    </div>
-  </AffairCard>
-  <AffairCard v-slot="{ row }" title="还缺" icon="triangle-alert" :rows="page.way.lacking">
-    <div>
-      {{ row.message }}<span v-if="row.optional" class="soft">（选填）</span>
-      <div v-if="row.outside">
-        <OutsideButton class="link" :owner="newEstateOwner(page.estate.id, page.estate.name)" :kind="row.outside" />
-      </div>
-    </div>
-    <RouterLink v-if="row.waiting" :to="row.link" :aria-label="'查看：' + row.message">查看</RouterLink>
-    <RouterLink v-else :to="row.link" :aria-label="'去补：' + row.message" @click="leadBack">去补</RouterLink>
-  </AffairCard>
+  <section v-if="rows.length" class="card" aria-label="同时在办">
+    <h2>
+      <LineIcon name="layers" />同时在办
+      <button v-if="rows.length > FIRST" class="link" :aria-expanded="isUnfolded" @click="isUnfolded = !isUnfolded">
+        {{ isUnfolded ? '收起' : `展开另外 ${rows.length - FIRST} 项` }}
+      </button>
+    </h2>
+    <ul class="lines">
+      <li v-for="(row, i) in isUnfolded ? rows : rows.slice(0, FIRST)" :key="i">
+        <span class="tag" :class="row.late ? 'late' : 'wait'">{{ row.tag }}</span>
+        <div>
+          <RouterLink :to="row.link">{{ row.name }}</RouterLink>
+          <small :class="{ late: row.late }">{{ row.state }}</small>
+        </div>
+      </li>
+    </ul>
+  </section>
 </template>
 
 <style scoped>
-.affair {
-  display: flex;
-  align-items: center;
-  gap: 8px;
+h2 button {
+  margin-left: auto;
+  font-size: 13px;
+  font-weight: 400;
 }
-.affair > div {
-  min-width: 0;
-}
-.affair .tag {
+.lines > li > .tag {
+  flex: none;
   margin: 0;
 }
-.affair small.late {
+li > div {
+  flex: 1;
+  min-width: 0;
+}
+.lines small.late {
   color: var(--seal);
 }
 </style>

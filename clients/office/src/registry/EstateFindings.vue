@@ -2,12 +2,10 @@
 import { computed, reactive, ref, watchEffect } from 'vue'
 import { want, type Schema } from '../api/client'
 import { uploadFiles } from '../api/files'
-import { useQuery } from '../api/query'
 import { Refusal } from '../api/refusal'
 import { useEdit } from '../drafts/useEdit'
 import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
-import { loadCompletion } from '../projects/completion'
 import StepDialog from '../projects/StepDialog.vue'
 import { CODES } from '../words'
 
@@ -36,13 +34,10 @@ const files = reactive(rows.map((): File[] => []))
 const storedYear = ref<number | ''>('') // the year is a write of its own, and may be stored before the findings are
 watchEffect(() => (storedYear.value = edit.record.built_year ?? ''))
 
-const completion = useQuery(async () => (props.estate.project ? loadCompletion(props.estate.estate_id) : undefined))
-
 const favourable = (i: number) => (conditions.value[i]!.excludes ? 'no' : 'yes')
 const isAgainst = (i: number): boolean => rows[i]!.answer !== 'unknown' && rows[i]!.answer !== favourable(i)
 const unanswered = computed((): number[] => [...rows.keys()].filter((i) => rows[i]!.answer === 'unknown'))
 const isTooNew = computed((): boolean => Number(form.year) > props.estate.built_until)
-const isAllMet = computed((): boolean => !isTooNew.value && rows.every((row, i) => row.answer === favourable(i)))
 function answerRest(): void {
   for (const i of unanswered.value) rows[i]!.answer = favourable(i)
 }
@@ -94,7 +89,7 @@ const pathOf = (aspect: string, file: string): string =>
 </script>
 
 <template>
-  <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :edit="edit" :keep="form" :run="store" :completion="completion.data.value" :supplies="isAllMet ? ['eligibility'] : []" @close="$emit('close')">
+  <StepDialog :title="'摸底排查：' + CODES.eligibility[estate.verdict]" deed="保存" :edit="edit" :keep="form" :run="store" @close="$emit('close')">
     <label>建成年份<input v-model.number="form.year" type="number" min="1800" max="2100" required /></label>
     <label>排查依据<input v-model="form.basis" :required="needsBasis" maxlength="200" placeholder="例如：房屋档案，入户排查" /></label>
     <p v-if="isTooNew" class="told late w" role="status">{{ form.year }} 年建成的不符合条件：须在 {{ estate.built_until }} 年底以前建成。县级可以先行通过，或者放宽年份。</p>

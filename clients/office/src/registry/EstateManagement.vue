@@ -12,7 +12,6 @@ import FileField from '../parts/FileField.vue'
 import FileLinks from '../parts/FileLinks.vue'
 import LoadState from '../parts/LoadState.vue'
 import YuanField from '../parts/YuanField.vue'
-import { loadCompletion } from '../projects/completion'
 import StepDialog from '../projects/StepDialog.vue'
 import { CODES, dateOf, fullDay } from '../words'
 import FormButton from '../parts/FormButton.vue'
@@ -85,7 +84,6 @@ const hasBody = computed(() => kept.data.value?.bodies.some((b) => (!b.ended_on 
 const needsBody = computed(() => terms.mode === 'self' && !hasBody.value)
 const isEmpty = computed(() => !!kept.data.value && !management.value && !chosen.value && !kept.data.value.task && !kept.data.value.bodies.length)
 const isShown = computed(() => props.isAccepted || !!kept.failed.value || (!!kept.data.value && !isEmpty.value))
-const completion = useQuery(async () => (asked.value ? loadCompletion(props.id) : undefined))
 async function settle() {
   if (needsBody.value) await addBody()
   const { company, fee_area_fen, from_residents_fen, from_common_fen, ...common } = terms
@@ -131,7 +129,7 @@ const typed = { terms, body, names }
     </LoadState>
     <p v-if="!isEmpty" class="ends"><button @click="ask('body')">登记业委会、自治小组</button><button @click="ask('management')">登记管理方式</button></p>
   </section>
-  <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :edit="asked === 'management' ? edit : undefined" :keep="typed" :run="asked === 'body' ? addBody : settle" :completion="completion.data.value" :supplies="asked === 'management' ? ['management'] : []" @close="asked = ''">
+  <StepDialog v-if="asked" :title="asked === 'body' ? '登记业委会、自治小组' : '登记管理方式'" deed="登记" :edit="asked === 'management' ? edit : undefined" :keep="typed" :run="asked === 'body' ? addBody : settle" @close="asked = ''">
     <template v-if="asked === 'management'">
       <label>方式<select v-model="terms.mode" required><option value="" disabled>请选择</option><option v-for="(words, mode) in MODES" :key="mode" :value="mode">{{ words }}</option></select></label>
       <DateField v-model="terms.begins_on" label="起始日期" required />

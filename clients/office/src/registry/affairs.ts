@@ -125,13 +125,14 @@ export function listDone(page: Page): Done[] {
       state: describeCollection(c),
     })
   }
+  const toProject = (id: string): string => `/estates/${page.estate.id}?project=${id}`
   for (const p of page.projects) {
-    rows.push({ link: '/projects/' + p.id, at: p.created_at, name: '立项', state: `列入 ${p.batch_year} 年计划` })
-    if (p.stopped_on) rows.push({ link: '/projects/' + p.id, at: p.stopped_on, name: p.name, state: '已终止' })
+    rows.push({ link: toProject(p.id), at: p.created_at, name: '立项', state: p.name })
+    if (p.stopped_on) rows.push({ link: toProject(p.id), at: p.stopped_on, name: p.name, state: '已终止' })
   }
   for (const s of page.project_steps) {
     const state = s.passed_by_county ? '县级同意先行通过' : '完成'
-    rows.push({ link: '/projects/' + s.project_id, at: s.done_at, name: s.words, state })
+    rows.push({ link: toProject(s.project_id), at: s.done_at, name: s.words, state })
   }
   return rows.reverse().sort((a, b) => Date.parse(b.at) - Date.parse(a.at))
 }

@@ -61,7 +61,6 @@ const term = computed((): string => {
 <style scoped>
 .not-ready {
   display: flex;
-  flex: 1;
   flex-direction: column;
   border-color: #ecd5a6;
 }

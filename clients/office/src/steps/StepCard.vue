@@ -29,7 +29,6 @@ defineProps<{ number?: number; title: string; detail: string; isDone?: boolean; 
   flex-direction: column;
 }
 .opened {
-  flex: 1;
   border-color: var(--brand);
 }
 header {
@@ -106,6 +105,9 @@ em {
 .many > .opened .body {
   gap: 10px;
   padding: 12px 20px 10px;
+}
+.wide > .opened {
+  flex: 1;
 }
 .wide > .opened .body {
   padding: 8px 10px 8px 20px;

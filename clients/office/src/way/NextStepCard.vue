@@ -5,7 +5,7 @@ import LineIcon from '../parts/LineIcon.vue'
 import { CODES, fullDay } from '../words'
 import { beginErrand, type NextStep, type WayOwner } from './errand'
 
-// 下一步 with the page's one green button. The slot is for grey buttons.
+// 下一步 as a strip, with the page's one green button. The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
 defineEmits<{ changed: [] }>()
 
@@ -28,11 +28,8 @@ const terms = computed((): string => {
 <template>
   <section class="card flat next-step" aria-label="下一步" :data-step="step.code">
     <header>
-      <span class="badge desk-only"><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" /></span>
-      <div class="words">
-        <h2>下一步：{{ step.title }}</h2>
-        <p class="soft">{{ step.detail }}{{ terms }}</p>
-      </div>
+      <h2><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" />下一步：{{ step.title }}</h2>
+      <p class="soft">{{ step.detail }}{{ terms }}</p>
       <slot />
       <OutsideButton
         v-if="step.outside && step.allowed"
@@ -51,44 +48,30 @@ const terms = computed((): string => {
 
 <style scoped>
 .next-step {
-  margin-bottom: 16px;
+  margin-bottom: 10px;
   border-color: var(--brand);
 }
 header {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
-  gap: 8px;
-  padding: 14px 20px;
+  gap: 4px 10px;
+  padding: 6px 8px 6px 20px;
   background: var(--brand-soft);
 }
-.badge {
-  display: grid;
-  place-items: center;
-  width: 46px;
-  height: 46px;
-  margin-right: 6px;
-  border-radius: 12px;
-  background: var(--brand);
-  color: #fff;
-  font-size: 21px;
+header > h2 {
+  font-size: 18px;
 }
-.words {
+header > h2 + p {
   flex: 1 1 220px;
   min-width: 0;
-}
-.words h2 {
-  font-size: 21px;
-  line-height: 1.35;
-}
-.words h2 + p {
   margin-top: 0;
 }
 .go {
   display: flex;
   align-items: center;
   gap: 6px;
-  padding: 9px 22px;
+  padding: 5px 18px;
   font-size: 15px;
 }
 </style>

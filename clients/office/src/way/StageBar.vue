@@ -58,7 +58,7 @@ function describe(index: number): string {
   display: flex;
   flex-wrap: wrap;
   row-gap: 8px;
-  margin: 2px 0 16px;
+  margin: 0 0 12px;
   padding: 0;
   list-style: none;
 }
