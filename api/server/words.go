@@ -612,7 +612,7 @@ func officeWords() map[string]WordList {
 		"deadline": listOf([]word[string]{
 			{"opens", "开始投票"}, {"closes", "截止"}, {"count_ends", "都办完的自动封存"}, {"publicity_ends", "公示期满"},
 			{"objection_due", "异议答复期限"}, {"begins", "开会"}, {"problem_due", "问题整改期限"},
-			{"founding_due", "业委会筹建期限"}, {"renewal_due", "换届选举期限"},
+			{"founding_due", "业委会筹建期限"}, {"renewal_due", "换届选举期限"}, {"case_due", "办结期限"},
 		}),
 		"export": listOf([]word[string]{
 			{"roster", "房屋和产权人名册"}, {"estate_file", "一小区一档"}, {"voters", "一次表决的名单"}, {"complaints", "投诉台账"},
@@ -647,6 +647,13 @@ func officeWords() map[string]WordList {
 			{"committee", "业主委员会"}, {"participation", "参与情况表"},
 		}),
 		"todo": sortWords(reporting.JobWords()),
+		"todo_group": listOf([]word[reporting.TaskGroup]{
+			{reporting.GroupDangers, "可能有险情"}, {reporting.GroupUnchecked, "待听、待看"},
+			{reporting.GroupComplaints, "投诉"}, {reporting.GroupSurveys, "问卷"}, {reporting.GroupVotes, "表决"},
+			{reporting.GroupRenewal, "小区改造"}, {reporting.GroupLifts, "加装电梯"}, {reporting.GroupMoney, "资金"},
+			{reporting.GroupResidents, "住户和名册"}, {reporting.GroupNotices, "公告公示"},
+			{reporting.GroupCommittees, "业委会和物业"}, {reporting.GroupDoors, "待入户"},
+		}),
 	}
 }
 

@@ -167,6 +167,7 @@ type SharedZone struct {
 	Name      string
 	ProjectID string // ID of one of the zone's projects
 	Estate    string // the estate of that project
+	EstateID  string
 	Total     quantity.Fen
 	Paid      ZonePaid
 	IsWithin  bool // all the zone's projects lie in the area
@@ -174,7 +175,7 @@ type SharedZone struct {
 
 func (z zone) summarize(name, areaCode string) SharedZone {
 	return SharedZone{Name: name, ProjectID: z.members[0].ID, Estate: z.members[0].Estate, Total: z.shared.Total,
-		Paid: z.describePaid(), IsWithin: z.liesWithin(areaCode)}
+		EstateID: z.members[0].EstateID, Paid: z.describePaid(), IsWithin: z.liesWithin(areaCode)}
 }
 
 // ListSharedZones lists the zones with a shared budget that have a project in an area.

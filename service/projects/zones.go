@@ -75,12 +75,13 @@ func newZone(b model.ZoneBudget) zone {
 type zoneMember struct {
 	StreetCode, Zone, AreaCode string
 	ID, Estate, StoppedOn      string
+	EstateID                   string
 	Total, BySource            quantity.Fen // the project's own total and the sum of its own sources
 	Paid                       int
 	LacksPaid                  bool
 }
 
-const membersOfZones = `SELECT p.id, e.name AS estate, p.stopped_on, p.street_code, p.zone, p.area_code,
+const membersOfZones = `SELECT p.id, p.estate_id, e.name AS estate, p.stopped_on, p.street_code, p.zone, p.area_code,
 p.total, p.paid, ` + lacksPaid + ` AS lacks_paid,
 (SELECT COALESCE(SUM(m.planned), 0) FROM project_money m WHERE m.project_id = p.id) AS by_source
 FROM projects p JOIN estates e ON e.id = p.estate_id WHERE p.zone IN ? ORDER BY p.stopped_on, p.id`

@@ -104,7 +104,7 @@ func (t *Today) addDeadline(e *model.Estate, task committees.CommitteeTask, toda
 		return
 	}
 	d := Deadline{Type: "committee", ID: e.ID, Event: "founding_due", Title: e.Name + "：" + task.Text, Estate: e.Name,
-		At: task.DueOn.AddDays(1).Start().Add(-time.Second)}
+		At: task.DueOn.AddDays(1).Start().Add(-time.Second), Link: linkToDeadline("committee", e.ID, "")}
 	if task.Code == committees.TaskTerm {
 		d.Event = "renewal_due"
 	}

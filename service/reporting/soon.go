@@ -1,25 +1,29 @@
 package reporting
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
 	"time"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
+	"gongdi/service/complaints"
 	"gongdi/service/projects"
 	"gongdi/service/support/access"
 )
 
 // Deadline is an event that begins, ends or is due in the coming days (近期期限).
 type Deadline struct {
-	Type   string    `json:"type" enum:"motion,notice,meeting,survey,project,committee"`
+	Type   string    `json:"type" enum:"motion,notice,meeting,survey,project,committee,complaint"`
 	ID     string    `json:"id"`
 	Event  string    `json:"event" enum:"@deadline"`
 	Title  string    `json:"title"`
 	Estate string    `json:"estate" doc:"the name of the estate, or of the other scope, audience or project that the event concerns"`
 	At     time.Time `json:"at" doc:"the time of the event; if the event has only a date, the end of that day"`
+	Link   string    `json:"link" doc:"the console address of the event's object"`
 
 	BoardEstateID string `json:"board_estate_id,omitempty" doc:"the estate's id, if the event concerns its willingness poll, its satisfaction survey or the notice of a result"`
 }
@@ -57,7 +61,7 @@ AND m.starts_at <= @until`
 CASE WHEN ` + isBoardSurvey + ` THEN v.audience_id ELSE '' END AS board_estate_id FROM surveys v
 WHERE v.area_code BETWEEN @area AND v.stage = 'published' AND v.closed_at IS NULL AND v.closes_at > @now
 AND v.closes_at <= @until`
-	problemsSoon = `SELECT p.id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
+	problemsSoon = `SELECT p.id, p.estate_id, x.words AS title, p.name AS estate, x.due_on AS day FROM project_problems x
 JOIN projects p ON p.id = x.project_id AND p.stopped_on = ''
 WHERE p.area_code BETWEEN @area AND x.closed_at IS NULL AND x.due_on >= @today AND x.due_on <= @last
 AND @visible`
@@ -83,13 +87,17 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 		"now":  now, "until": now.AddDate(0, 0, soonDays), "today": today, "last": today.AddDays(soonDays),
 		"grid": access.GridEstate(caller, "m.estate_id"), "visible": projects.VisibleTo(caller),
 	}
-	var out []Deadline
+	out, err := s.listCaseDeadlines(ctx, caller)
+	if err != nil {
+		return nil, err
+	}
 	for _, d := range deadlines {
 		if !caller.Role.May(d.right) {
 			continue
 		}
 		var rows []struct {
 			ID, Title, Estate string
+			EstateID          string
 			BoardEstateID     string
 			At                *time.Time
 			Day               quantity.Date
@@ -103,9 +111,22 @@ func (s *Service) upcomingDeadlines(ctx context.Context, caller model.Caller) ([
 				at = *r.At
 			}
 			out = append(out, Deadline{Type: d.kind, ID: r.ID, Event: d.event, Title: r.Title, Estate: r.Estate, At: at,
-				BoardEstateID: r.BoardEstateID})
+				Link: linkToDeadline(d.kind, r.ID, r.EstateID), BoardEstateID: r.BoardEstateID})
 		}
 	}
 	slices.SortStableFunc(out, func(a, b Deadline) int { return a.At.Compare(b.At) })
 	return out, nil
+}
+
+// listCaseDeadlines lists the deadlines, in the coming days, of the open cases that the caller may read.
+func (s *Service) listCaseDeadlines(ctx context.Context, caller model.Caller) ([]Deadline, error) {
+	if !caller.May(model.ReadComplaints) {
+		return nil, nil
+	}
+	cases, err := s.Complaints.ListDue(ctx, caller, s.Now().AddDate(0, 0, soonDays))
+	return slicex.Map(cases, func(c complaints.DueCase) Deadline {
+		estate := cmp.Or(c.Estate, "未指明小区")
+		return Deadline{Type: "complaint", ID: c.ID, Event: "case_due", Title: estate + c.Building + "的投诉",
+			Estate: estate, At: c.DueAt, Link: linkToDeadline("complaint", c.ID, "")}
+	}), err
 }

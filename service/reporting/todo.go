@@ -29,6 +29,10 @@ type Job struct {
 	Overdue int64     `json:"overdue"`
 	List    string    `json:"list" doc:"the API path that lists the tasks of this kind"`
 	Places  []Waiting `json:"places"`
+
+	Group   TaskGroup `json:"group" enum:"@todo_group"`
+	Measure string    `json:"measure" example:"件" doc:"the Chinese measure word of the counts"`
+	Link    string    `json:"link" doc:"the console address that all places share, or else that of the subject's list"`
 }
 
 // Waiting is the number of pending tasks of one kind in one place, such as a building or an estate. Fields that do not
@@ -43,6 +47,10 @@ type Waiting struct {
 	Overdue  int64  `json:"overdue"`
 	List     string `json:"list,omitempty" doc:"the API path that lists the tasks in this place"`
 	Print    string `json:"print,omitempty" doc:"the API path that prints the tasks in this building, or in the estate if there is no building"`
+
+	Label      string `json:"label" doc:"the item's label as it reads in this place, such as the title of a step"`
+	Link       string `json:"link" doc:"the console address where the tasks in this place are done"`
+	StreetOnly bool   `json:"street_only,omitempty" doc:"in the street's list: true if no community can do these tasks"`
 
 	CollectionID string        `json:"collection_id,omitempty"`
 	LiftPlanID   string        `json:"lift_plan_id,omitempty"`
@@ -316,6 +324,9 @@ func (s *Service) Todo(ctx context.Context, caller model.Caller) (*Today, error)
 		if err := add(ctx, caller, t); err != nil {
 			return nil, err
 		}
+	}
+	for i := range t.Jobs {
+		t.Jobs[i].describeFor(caller)
 	}
 	t.Total = slicex.Sum(t.Jobs, func(job Job) int64 { return job.Count })
 	if !caller.Role.May(model.ReadComplaints) {

@@ -19,8 +19,8 @@ func (s *Service) addZonePayments(ctx context.Context, caller model.Caller, t *T
 	for _, z := range zones {
 		isAsked := z.Paid.Share == nil || z.Paid.IsStale
 		if z.IsWithin && isAsked {
-			job.Places = append(job.Places,
-				Waiting{Title: z.Name, ProjectID: z.ProjectID, Count: 1, List: job.List + "/" + z.ProjectID})
+			job.Places = append(job.Places, Waiting{Title: z.Name, ProjectID: z.ProjectID, EstateID: z.EstateID,
+				Count: 1, List: job.List + "/" + z.ProjectID})
 		}
 	}
 	t.addJob(job)

@@ -19,13 +19,39 @@ func TestWhatLiesElsewhereIsNotThere(t *testing.T) {
 	voter, home := homeOf(s.voters(motion)[0])
 	ids := s.things(motion, voter, home)
 	ids["checklists"] = motion
-	const elsewhere = apitest.Street + "002"
-	neighbour := s.Staff(model.RoleCommunity, elsewhere)
+	for _, role := range []model.Role{model.RoleCommunity, model.RoleCounty, model.RoleStreet} {
+		s.wantAllElsewhere(t, model.Caller{Role: role, AreaCode: apitest.Street + "002"}, ids, voter, home)
+	}
+	for _, role := range model.Roles {
+		s.wantNoneListed(s.Staff(role, apitest.Street+"002"), ids)
+	}
+}
+
+// wantNoneListed reads every staff list that needs no parameter, and looks for the things of another community.
+func (s *street) wantNoneListed(token string, ids map[string]string) {
+	s.T.Helper()
+	for _, r := range s.API.Routes() {
+		if r.Audience != api.Staff || r.Method != http.MethodGet || strings.Contains(r.Path, "{") {
+			continue
+		}
+		list := string(s.Get(token, r.Path).Raw)
+		for kind, id := range ids {
+			if strings.Contains(list, id) || strings.Contains(list, "临江花园") {
+				s.T.Errorf("%s shows another community's estate or %s: %.300s", r.Path, kind, list)
+				break
+			}
+		}
+	}
+}
+
+func (s *street) wantAllElsewhere(t *testing.T, caller model.Caller, ids map[string]string, voter, home string) {
+	t.Helper()
+	neighbour := s.Staff(caller.Role, caller.AreaCode)
 	asked := 0
 	for _, r := range s.API.Routes() {
 		kind := strings.Split(strings.TrimPrefix(r.Path, "/api/v1/staff/"), "/")[0]
 		if r.Audience != api.Staff || !strings.Contains(r.Path, "{id}") && !strings.Contains(r.Path, "{unit_id}") ||
-			!model.RoleCommunity.May(r.Right) {
+			!caller.May(r.Right) {
 			continue
 		}
 		id, known := ids[kind]
@@ -41,7 +67,7 @@ func TestWhatLiesElsewhereIsNotThere(t *testing.T) {
 		for _, body := range []string{"{", `{"reason":"x"}`} {
 			answer := s.Do(r.Method, neighbour, path, body)
 			if answer.Status != http.StatusNotFound {
-				t.Errorf("%s %s: %d %s", r.Method, r.Path, answer.Status, answer.Raw)
+				t.Errorf("%s %s as %s: %d %s", r.Method, r.Path, caller.Role, answer.Status, answer.Raw)
 			}
 			asked++
 		}

@@ -54,9 +54,9 @@ test('the rows of the street’s 今日待办 add up to its cases', async () => 
     }
   }
   const { page } = await at('street', '/today')
-  const card = page.getByRole('region', { name: '投诉' })
-  await card.getByText(`${ids.size} 项`).waitFor()
-  const counts = await card.locator('td.n b').allInnerTexts()
+  const rows = page.getByRole('row').filter({ has: page.getByRole('link', { name: /^去办理：投诉/ }) })
+  await rows.first().waitFor()
+  const counts = await rows.locator('td.n b').allInnerTexts()
   assert.equal(
     counts.reduce((sum, count) => sum + Number(count), 0),
     ids.size,

@@ -48,7 +48,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
   <PageHead title="考核与督查">
     <select v-model="period" class="in" aria-label="考核期"><option v-for="p in choices" :key="p.code" :value="p.code">{{ p.words }}</option></select>
     <RouterLink v-if="conducts && table.data.value && !hidden" class="button" to="/assessments/weights">考核权重</RouterLink>
-    <button v-if="table.data.value?.frozen" :disabled="bulletin.busy.value" @click="bulletin.run">打印通报</button>
+    <button v-if="conducts && table.data.value?.frozen" :disabled="bulletin.busy.value" @click="bulletin.run">打印通报</button>
     <button v-if="conducts && isOver" class="go" @click="freezing = true">{{ table.data.value?.frozen ? '重新确定' : '确定这一期' }}</button>
   </PageHead>
   <RankingNotice v-if="conducts" />

@@ -20,7 +20,7 @@ import BulkAssignment from './BulkAssignment.vue'
 const props = defineProps<{ id?: string }>()
 const SIZE = 50
 const MINE: Record<string, string> = { department: '待部门办理', community: '待社区办理' }
-const LISTS = { mine: MINE[session.member?.role ?? ''] ?? '待街道办理', danger: '险情', unchecked: '待听待看', untold: '待告知', held: '待转交', due_today: '今日到期', overdue: '超期', all: '全部' }
+const LISTS = { mine: MINE[session.member?.role ?? ''] ?? '待街道办理', danger: '险情', unchecked: '待听待看', untold: '待告知', held: '待转交', open: '在办', due_today: '今日到期', overdue: '超期', all: '全部' }
 type ListName = keyof typeof LISTS
 
 const route = useRoute()
@@ -31,8 +31,8 @@ const list = ref<ListName>(readList() ?? 'mine')
 const words = ref((route.query.q as string) ?? '')
 const page = ref(1)
 
-// 今日待办 leads to the unchecked, the untold and the held cases; they need no tab otherwise.
-const tabs = computed(() => (Object.keys(LISTS) as ListName[]).filter((name) => !['unchecked', 'untold', 'held'].includes(name) || readList() === name))
+// 今日待办 leads to the unchecked, the untold, the held and the open cases; they need no tab otherwise.
+const tabs = computed(() => (Object.keys(LISTS) as ListName[]).filter((name) => !['unchecked', 'untold', 'held', 'open'].includes(name) || readList() === name))
 
 watch(readList, (named) => (list.value = named ?? (tabs.value.includes(list.value) ? list.value : 'mine')))
 

@@ -15,13 +15,9 @@ export const nounOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) 
 /** What its paper is called. */
 export const paperOf = (motion: Pick<Motion, 'kind'>): string => (isPoll(motion) ? '征询表' : '表决票')
 
-/** Turns one of our own sentences about an owners' vote into one about a poll. */
-export const inPollWords = (sentence: string): string =>
-  sentence.replace(/表决票|纸质票/g, '征询表').replace(/封存/g, '出结果')
-
-/** Returns such a sentence in the words of this kind of motion. */
+/** Returns one of our own sentences about an owners' vote in the words of this kind of motion. */
 export const reword = (motion: Pick<Motion, 'kind'>, sentence: string): string =>
-  isPoll(motion) ? inPollWords(sentence) : sentence
+  isPoll(motion) ? sentence.replace(/表决票|纸质票/g, '征询表').replace(/封存/g, '出结果') : sentence
 
 export function describeOwnPapers({ agree, oppose, abstain, invalid }: Schema['OwnTotals']): string {
   const all = agree + oppose + abstain + invalid

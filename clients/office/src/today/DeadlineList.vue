@@ -8,10 +8,6 @@ import { CODES, daysLeft, fullDay, timeOf, weekday } from '../words'
 type Deadline = Schema['ReportingDeadline']
 const props = defineProps<{ deadlines: Deadline[] }>()
 
-const PAGES: Record<Deadline['type'], (id: string) => string> = {
-  motion: (id) => '/motions/' + id, notice: (id) => '/notices/' + id, survey: (id) => '/surveys/' + id, project: (id) => '/projects/' + id, meeting: () => '/meetings',
-  committee: (id) => `/estates/${id}/committee`,
-}
 const soon = (d: Deadline) => daysLeft(d.at) <= 1
 
 const POLL_EVENTS: Record<string, string> = { opens: '开始', closes: '截止', count_ends: '都办完的自动出结果' }
@@ -19,17 +15,20 @@ const eventWords = (d: Deadline): string | undefined => (d.board_estate_id && PO
 
 const GROUPS: Record<string, string> = { motion: '意愿征询', survey: '满意度调查', notice: '结果公示' }
 
-/** The estates whose polls, surveys or posted results share a date are one row. */
-const rows = computed((): (Deadline & { link: string })[] => {
+/** The estates whose polls, surveys or posted results share a date are one row, and so are a day's cases. */
+const rows = computed((): Deadline[] => {
   const groups = new Map<string, Deadline[]>()
   for (const d of props.deadlines) {
-    const key = [d.type, d.event, d.at, d.board_estate_id ? '' : d.id + d.title].join(' ')
+    const subject = d.board_estate_id ? '' : d.id + d.title
+    const key = d.type === 'complaint' ? fullDay(d.at) : [d.type, d.event, d.at, subject].join(' ')
     groups.set(key, [...(groups.get(key) ?? []), d])
   }
   return [...groups.values()].map((group) => {
     const first = group[0]!
+    const areCases = first.type === 'complaint' && group.length > 1
+    if (areCases) return { ...first, title: `${group.length} 件投诉`, link: '/complaints?list=open' }
     const estateIds = [...new Set(group.flatMap((d) => d.board_estate_id ?? []))]
-    if (estateIds.length < 2) return { ...first, link: PAGES[first.type](first.id) }
+    if (estateIds.length < 2) return first
     const link = may('overview.read') ? linkToTicked(estateIds) : `/${first.type}s`
     return { ...first, title: `${first.estate}等 ${estateIds.length} 个小区的${GROUPS[first.type]}`, link }
   })

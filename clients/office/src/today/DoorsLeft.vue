@@ -6,6 +6,7 @@ import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
+import { sumOf } from './tasks'
 
 // Doors still to be visited: a row for each estate, with the buildings of each of its votes.
 type Place = Schema['ReportingWaiting']
@@ -24,7 +25,6 @@ const estates = computed(() =>
     votes: groupBy(places, 'motion_id'),
   })),
 )
-const sumOf = (places: Place[]): number => places.reduce((sum, place) => sum + place.count, 0)
 
 const print = useAction((id: string, name: string) => {
   const call = api.GET('/api/v1/staff/todo.pdf', { params: { query: { estate_id: id } }, parseAs: 'blob' })
@@ -42,14 +42,9 @@ const print = useAction((id: string, name: string) => {
           <td>
             <p v-for="places in votes" :key="places[0]!.motion_id" class="vote">
               <RouterLink :to="'/motions/' + places[0]!.motion_id + '?tab=doors'">
-                {{ votes.length > 1 ? places[0]!.title + '：' : '' }}还有 {{ count(sumOf(places)) }} 户
+                {{ votes.length > 1 ? places[0]!.title + '：' : '' }}还有 {{ count(sumOf(places, 'count')) }} 户
               </RouterLink>
-              <RouterLink
-                v-for="p in places.length > 1 ? places : []"
-                :key="p.building"
-                class="soft"
-                :to="{ path: '/motions/' + p.motion_id, query: { building: p.building } }"
-              >
+              <RouterLink v-for="p in places.length > 1 ? places : []" :key="p.building" class="soft" :to="p.link">
                 {{ p.building }} {{ count(p.count) }} 户
               </RouterLink>
             </p>

@@ -1,26 +1,32 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import type { Schema } from '../api/client'
+import { linkToTicked } from '../board/board'
 import { beginErrand, newEstateOwner, newLiftOwner } from '../way/errand'
 import { fullDay } from '../words'
-import { sumOf, type Kind } from './groups'
-import { isBatch, linkOf } from './links'
+import type { Kind } from './groups'
+import { sumOf, type Job } from './tasks'
 
 // The rows of one kind of work. Many tasks fold into one row, which opens to all of them.
-type Job = Schema['ReportingJob']
 const props = defineProps<{ kind: Kind }>()
 const MOST_LOOSE = 3
 const folds = computed((): boolean => props.kind.tasks.length > MOST_LOOSE)
 const isOpen = ref(false)
 const overdue = computed((): number => sumOf(props.kind.tasks, 'overdue'))
 
-/** 临江花园 1栋 3、2栋 4; of many estates only the first and how many. */
-function placeWords({ places }: Job): string {
+/** 临江花园 1栋 3 件、2栋 4 件; of many estates only the first and how many. */
+function placeWords({ places, count, measure }: Job): string {
   const estates = [...new Set(places.map((place) => place.estate).filter(Boolean))]
   if (estates.length > 1) return `${estates[0]}等 ${estates.length} 个小区`
-  const buildings = places.filter((place) => place.building).map((place) => `${place.building} ${place.count}`)
-  return [estates[0], buildings.join('、')].filter(Boolean).join(' ')
+  const placed = places.filter((place) => place.building)
+  const parts = placed.map((place) => `${place.building} ${place.count} ${measure}`)
+  const rest = count - sumOf(placed, 'count')
+  if (parts.length && rest) parts.push(`其他 ${rest} ${measure}`)
+  return [estates[0], parts.join('、')].filter(Boolean).join(' ')
 }
+
+/** Whether a row is done for several estates at once, on the board. */
+const isBatch = ({ places }: Job): boolean => places.length > 1 && !!places[0]!.on_board
+const linkOf = (task: Job): string => (isBatch(task) ? linkToTicked(task.places.map((p) => p.estate_id!)) : task.link)
 
 /** After the next step of an estate or a lift, the clerk is led on to the one that follows. */
 function leadOn(task: Job): void {
@@ -39,7 +45,7 @@ function leadOn(task: Job): void {
     <td>{{ kind.label }}</td>
     <td class="soft">{{ kind.tasks[0]!.places[0]!.estate }}等 {{ kind.tasks.length }} 处</td>
     <td>
-      <span v-if="overdue" class="late">{{ overdue }} 件超期</span>
+      <span v-if="overdue" class="late">{{ overdue }} {{ kind.tasks[0]!.measure }}超期</span>
     </td>
     <td class="n">
       <button
@@ -62,17 +68,11 @@ function leadOn(task: Job): void {
       <span v-if="task.places[0]?.detail" class="detail">{{ task.places[0].detail }}</span>
     </td>
     <td>
-      <span v-if="task.overdue" class="late">{{ task.overdue }} 件超期</span>
+      <span v-if="task.overdue" class="late">{{ task.overdue }} {{ task.measure }}超期</span>
       <span v-else-if="task.places[0]?.step?.due_on" class="soft">期限 {{ fullDay(task.places[0].step.due_on) }}</span>
     </td>
     <td class="n">
-      <RouterLink
-        v-if="linkOf(task)"
-        class="card-link act"
-        :to="linkOf(task)!"
-        :aria-label="'去办理：' + task.label"
-        @click="leadOn(task)"
-      >
+      <RouterLink class="card-link act" :to="linkOf(task)" :aria-label="'去办理：' + task.label" @click="leadOn(task)">
         去办理
       </RouterLink>
     </td>

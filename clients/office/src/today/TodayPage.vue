@@ -13,14 +13,15 @@ import { groupJobs } from './groups'
 import KindRows from './KindRows.vue'
 import OpenDangers from './OpenDangers.vue'
 import { loadTodo } from './summary'
+import { sumOf } from './tasks'
 import UncheckedCases from './UncheckedCases.vue'
 
 const todo = useQuery(loadTodo)
 usePolling(todo.refresh, 60_000)
 
 const groups = computed(() => (todo.data.value ? groupJobs(todo.data.value) : []))
-const doors = computed(() => todo.data.value?.items?.find((item) => item.code === 'doors'))
-const unchecked = computed(() => todo.data.value?.items?.find((item) => item.code === 'cases_unchecked'))
+const doors = computed(() => todo.data.value?.items?.find((item) => item.group === 'doors'))
+const unchecked = computed(() => todo.data.value?.items?.find((item) => item.group === 'unchecked'))
 
 const today = new Intl.DateTimeFormat('zh-CN', { year: 'numeric', month: 'long', day: 'numeric', weekday: 'long', timeZone: 'Asia/Shanghai' }).format()
 
@@ -46,7 +47,7 @@ onScopeDispose(() => removeEventListener('keydown', key))
       <div ref="list" class="stack">
         <section v-if="!groups.length && !doors && !unchecked" class="card"><h2>待处理</h2><p class="soft">今天没有待处理事项。</p></section>
         <section v-for="group in groups" :key="group.name" class="card" :aria-label="group.name">
-          <h2><LineIcon :name="group.icon" />{{ group.name }} <small>{{ group.count }} 项</small></h2>
+          <h2><LineIcon :name="group.icon" />{{ group.name }} <small>{{ sumOf(group.tasks, 'count') }} 项</small></h2>
           <table class="t tight cards">
             <tbody><KindRows v-for="kind in group.kinds" :key="kind.key" :kind="kind" /></tbody>
           </table>
