@@ -387,6 +387,9 @@ var intendedDifferences = map[string]string{
 
 	`/staff/projects/\w+ \.allowed has 6 items, and had 5$`: "stop replaces may_stop",
 
+	`/projects/.* is /estates/\w+\?project=\S+, and was /projects/`: "a project is on its estate's page",
+	`/staff/projects/\w+ \.(allowed|completion)[ .]`:                "send_back, and only the street's own steps are offered",
+
 	`/pledges\S* \.items\.sources\.received_fen is [1-9]\S*, and was 0$`: "a refund stands beside 已收, and is not taken off",
 
 	`/lift-plans/\w+/page \.steps\.items\.status is \w+, and was waiting$`: "the records complete a lift's early steps",

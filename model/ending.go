@@ -48,6 +48,6 @@ type EndingTask struct {
 	ID       string `gorm:"primaryKey"`
 	EndingID string
 	Text     string
-	Link     string // a path in the console, such as /projects/ID
+	Link     string // a path in the console, such as /estates/ID
 	DoneAt   *time.Time
 }

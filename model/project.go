@@ -68,6 +68,11 @@ type Project struct {
 	CreatedBy         string
 	CreatedAt         time.Time
 	UpdatedAt         time.Time
+
+	// SentBack lists the steps that were reopened (退回) and not completed again. The reasons are in the corrections.
+	SentBack []project.Step `gorm:"serializer:json"`
+	// CopiedSchemes lists the passed scheme versions from which works, money and dates were last copied.
+	CopiedSchemes []OptionRef `gorm:"serializer:json"`
 }
 
 // FindPaid returns the payment progress in hundredths of a percent, or nil if nobody has entered it. A 0 counts as
@@ -92,7 +97,7 @@ type ZoneBudget struct {
 	PaidOutdated bool          // a project's payment progress has changed since Paid was entered
 }
 
-// ProjectOrigin says whether a project was created in the normal way or counts as imported.
+// ProjectOrigin says how a project was created.
 type ProjectOrigin string
 
 // The ways in which a renewal project was created: entered in the normal way, or imported. A project counts as imported
@@ -100,6 +105,8 @@ type ProjectOrigin string
 const (
 	ProjectEntered  ProjectOrigin = "entered"
 	ProjectImported ProjectOrigin = "imported"
+	// ProjectAutomatic is the origin of a project that another act opened, such as writing the estate's scheme.
+	ProjectAutomatic ProjectOrigin = "automatic"
 )
 
 // ProjectDepartment is a department that the street has assigned to take part in a project (参与部门).
@@ -404,6 +411,8 @@ type ProjectStep struct {
 	DoneAt     time.Time
 	PassReason string
 	Lacked     []project.Gap `gorm:"serializer:json"`
+
+	IsAutomatic bool // another act of StaffID completed it, such as recording the start of works
 }
 
 // EstateManagement records how an estate is managed after its renewal (长效管理).

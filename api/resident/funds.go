@@ -161,12 +161,16 @@ func (h *handlers) fundsOverview(ctx context.Context, purpose *funds.Purpose,
 		body.Uses = append(body.Uses, fundbody.Use{Note: use.Note, Amount: use.Amount})
 	}
 	if purpose.Type == model.ForEstate {
-		works, err := h.Funds.ReadWorksMoney(ctx, purpose.ID)
+		if body.AwaitsExpenses, err = h.Funds.AwaitsExpensesIn(ctx, purpose.ID); err != nil {
+			return nil, err
+		}
+		plan, err := h.Projects.ReadMoneyPlan(ctx, purpose.ID)
 		if err != nil {
 			return nil, err
 		}
-		body.AwaitsExpenses = works.AwaitsExpenses
-		for _, sum := range works.Planned {
+		body.PlannedTotal = plan.Total
+		body.PlannedNote = plan.Note
+		for _, sum := range plan.Sources {
 			body.Planned = append(body.Planned, fundbody.PlannedSumBody(sum))
 		}
 	}

@@ -45,7 +45,7 @@ func (h *handlers) showScheme(ctx context.Context, row *model.Scheme,
 	if err != nil {
 		return nil, err
 	}
-	return schemebody.SchemeOf(ctx, h.Schemes, v, v.Scheme.Published)
+	return schemebody.SchemeOf(ctx, h.Schemes, h.Projects, v, v.Scheme.Published)
 }
 
 func (h *handlers) schemeDiff(ctx context.Context, row *model.Scheme, in *struct {

@@ -50,7 +50,7 @@ type worksProjectBody struct {
 	Works      []projectbody.WorkBody               `json:"works"`
 	Dates      map[string]projectbody.MilestoneBody `json:"dates"`
 	WorksDone  int                                  `json:"works_done_bp"`
-	Total      quantity.Fen                         `json:"total_fen"`
+	Total      quantity.Fen                         `json:"total_fen,omitempty" doc:"the total investment; omitted if nobody has entered it"`
 	Party      string                               `json:"party"`
 	Contractor string                               `json:"contractor"`
 	Telephone  string                               `json:"contractor_telephone,omitempty" doc:"the contractor's telephone number at the site"`

@@ -34,6 +34,7 @@ import (
 
 // setHooks sets every hook, by which a service calls another that it cannot import. All services must exist by then.
 func (s *Server) setHooks() {
+	advance := registry.EstateHooks{s.Projects.FollowAct}
 	s.Calendar.Hooks = calendar.Hooks{Changed: []calendar.Recompute{s.Notices.Recompute, s.Complaints.Recompute}}
 	s.Codes.Hooks = doorcode.Hooks{Telephone: s.Identity.TelephoneOf, MaskQuote: s.Notices.MaskQuote}
 	s.Collections.Hooks = collection.Hooks{ReadConsent: s.Projects.ReadSchemeConsent}
@@ -49,7 +50,8 @@ func (s *Server) setHooks() {
 	s.Funds.Hooks = funds.Hooks{ListDoubtedActs: s.Doubts.ListDoubtedActs}
 	s.Lifts.Hooks = lifts.Hooks{Pledges: s.Funds, TextOwners: s.Texting.QueueForLiftPaper,
 		ListDeniedActs: doubts.ListDeniedActs}
-	s.Notices.Hooks = notices.Hooks{ListConcerns: lifts.ListConcernsOf, NewAuthorFilter: complaints.NewAuthorFilter}
+	s.Notices.Hooks = notices.Hooks{ListConcerns: lifts.ListConcernsOf, NewAuthorFilter: complaints.NewAuthorFilter,
+		Progressed: advance}
 	s.Registry.Hooks = registry.Hooks{
 		Voted:          roll.HasHomeSince,
 		OwnerBound:     s.notifyNewOwner,
@@ -57,7 +59,9 @@ func (s *Server) setHooks() {
 		NumbersChanged: s.Bindings.MatchAgain,
 		HomesChanged:   s.followRegistry,
 		HomesLeaving:   s.Surveys.ReleaseHomes,
+		EstateDated:    advance,
 	}
+	s.Schemes.Hooks = schemes.Hooks{Written: advance}
 	s.SMS.Hooks = sms.Hooks{ReadConfig: s.Texting.ReadConfig, Check: s.Texting.CheckBeforeSending}
 	s.Surveys.Hooks = surveys.Hooks{
 		AcceptedChanged: s.Waiting.FollowEntry,
@@ -66,6 +70,7 @@ func (s *Server) setHooks() {
 		AsksForSecrecy:  complaints.AsksForSecrecy,
 		ReadCases:       complaints.ReadSecrecy,
 		ListDoubted:     s.Doubts.ListOnAnswers,
+		Closed:          advance,
 	}
 	s.Voting.Hooks = voting.Hooks{
 		Links: map[model.RefType]voting.LinkOption{
@@ -80,6 +85,7 @@ func (s *Server) setHooks() {
 		DoorListCode:     s.Codes.DoorListCodeImage,
 		SummarizeDoubts:  s.Doubts.Summarize,
 		ListDoubtMatters: s.Doubts.ListMatters,
+		Progressed:       advance,
 	}
 	s.Voting.Base.Hooks = motion.Hooks{
 		Code:       s.Codes.MotionCodeImage,

@@ -668,6 +668,7 @@ func auditVerbs() map[string]string {
 		delete(verbs, prefix)
 	}
 	extend("complete_", sortWords(project.StepNames))
+	extend("advance_", sortWords(project.StepNames))
 	extend("pass_", sortWords(project.StepNames))
 	extend("step_", wordsOfRows(model.Steps, func(s model.StepRule) (string, string) { return string(s.Code), s.Name }))
 	extend("objection_", sortWords(notices.ObjectionWords))

@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"gongdi/internal/store"
-	"gongdi/service/schemes"
 )
 
 // AwaitsExpenses is the SQL condition that the works of estate e are finished, while its ledger still holds money that
@@ -18,20 +17,8 @@ AND (SELECT SUM(CASE v.kind WHEN 'receipt' THEN v.amount ELSE -v.amount END) FRO
   AND (v.kind = 'receipt' AND v.stage = 'booked' AND SUBSTR(v.on_date, 1, 4) - SUBSTR(d.actual, 1, 4) <= 1
     OR v.kind IN ('refund', 'expense') AND v.stage IN ('entered', 'booked'))) > 0)`
 
-// WorksMoney is what residents need to know beside an estate's ledger, which seldom holds the whole cost of the works.
-type WorksMoney struct {
-	Planned        []schemes.SourceSum
-	AwaitsExpenses bool // see the constant of that name
-}
-
-// ReadWorksMoney returns the planned funding of an estate's works, and whether their expenses are yet to be recorded.
-func (s *Service) ReadWorksMoney(ctx context.Context, estateID string) (WorksMoney, error) {
-	db := s.DB.Read(ctx)
-	financing, err := schemes.ReadEstateFinancing(db, s.Lifts.Key, estateID)
-	if err != nil {
-		return WorksMoney{}, err
-	}
+// AwaitsExpensesIn reports whether the condition AwaitsExpenses holds for an estate.
+func (s *Service) AwaitsExpensesIn(ctx context.Context, estateID string) (bool, error) {
 	const query = "SELECT " + AwaitsExpenses + " FROM estates e WHERE e.id = ?"
-	awaits, err := store.Value[bool](db, "the unspent money of estate "+estateID, query, estateID)
-	return WorksMoney{Planned: financing.Sources, AwaitsExpenses: awaits}, err
+	return store.Value[bool](s.DB.Read(ctx), "the unspent money of estate "+estateID, query, estateID)
 }

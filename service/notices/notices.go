@@ -39,6 +39,8 @@ type Hooks struct {
 	ListConcerns func(db *gorm.DB, n *model.Notice) ([]model.LiftConcern, error)
 	// NewAuthorFilter returns a function that removes from a text what identifies the resident who wrote ownText.
 	NewAuthorFilter func(name string, homes []registry.HomeNames, ownText string) func(string) string
+	// Progressed runs when a notice that can concern a renewal is published, or an objection to it is handled.
+	Progressed registry.EstateHooks
 }
 
 // Errors that reject an operation on a notice.
@@ -73,8 +75,25 @@ func (s *Service) changeNotice(ctx context.Context, caller model.Caller, id, ver
 		if err := s.updateNotice(tx, n); err != nil {
 			return nil, err
 		}
-		return n, s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, verb, reason)
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, verb, reason); err != nil || verb != "publish" {
+			return n, err
+		}
+		return n, s.reportProgress(ctx, tx, caller, n)
 	})
+}
+
+// reportProgress runs the hook Progressed for a publicity notice (公示) or a notice about a vote or scheme, if it goes to
+// an estate or one of its buildings.
+func (s *Service) reportProgress(ctx context.Context, tx *gorm.DB, caller model.Caller, n *model.Notice) error {
+	if n.Kind != model.Publicity && n.AboutID == "" {
+		return nil
+	}
+	const query = "SELECT id FROM estates WHERE id = ? UNION ALL SELECT estate_id FROM buildings WHERE id = ?"
+	estateID, err := store.Value[string](tx, "the estate of notice "+n.ID, query, n.AudienceID, n.AudienceID)
+	if err != nil {
+		return err
+	}
+	return s.Progressed.Run(ctx, tx, caller, estateID)
 }
 
 func (s *Service) updateNotice(tx *gorm.DB, n *model.Notice) error {

@@ -78,7 +78,10 @@ func (s *Service) MoveObjection(ctx context.Context, caller model.Caller, n *mod
 				return err
 			}
 		}
-		return s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "objection_"+string(to), "")
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "objection_"+string(to), ""); err != nil {
+			return err
+		}
+		return s.reportProgress(ctx, tx, caller, n)
 	})
 }
 

@@ -46,7 +46,10 @@ func (s *Service) saveAndPublish(ctx context.Context, tx *gorm.DB, caller model.
 	if err := s.updateNotice(tx, n); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", "")
+	if err := s.Audit.RecordOn(ctx, tx, caller, model.WriteNotices, n, "publish", ""); err != nil {
+		return err
+	}
+	return s.reportProgress(ctx, tx, caller, n)
 }
 
 func (s *Service) publishNotice(tx *gorm.DB, caller model.Caller, n *model.Notice, at *time.Time) error {

@@ -103,7 +103,10 @@ WHERE id = ?`,
 		if err := s.notifyOfAcceptance(tx, caller, held, a); err != nil {
 			return nil, err
 		}
-		return s.recordOverwrite(tx, caller, held, "修改验收登记")
+		if _, err := s.recordOverwrite(tx, caller, held, "修改验收登记"); err != nil {
+			return nil, err
+		}
+		return s.advanceAndRead(ctx, tx, caller, p.ID)
 	})
 }
 

@@ -27,6 +27,7 @@ func (s *Service) Allowed(ctx context.Context, caller model.Caller, v *View, sta
 			return refuseCorrectingFinished(s.DB.Read(ctx), v)
 		}},
 		{Name: "stop", Right: model.EditProjects, Refuse: v.checkStoppable},
+		{Name: "send_back", Right: model.CompleteSteps, Refuse: func() error { return refuseSendingBack(caller, v) }},
 		{Name: "set_dates", Right: model.ReportProjects, Refuse: running},
 		{Name: "report", Right: model.ReportProjects, Refuse: running},
 		{Name: "add_paper", Right: model.RecordProjects, Refuse: named},

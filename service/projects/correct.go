@@ -155,6 +155,15 @@ func (s *Service) placeUnderProject(db *gorm.DB, caller model.Caller, r *correct
 		}
 		return s.notifyOfCorrection(db, p, "项目的一项"+what+text)
 	}
+	saved := r.Saved
+	r.Saved = func() error {
+		if saved != nil {
+			if err := saved(); err != nil {
+				return err
+			}
+		}
+		return s.advance(db.Statement.Context, db, caller, id)
+	}
 	r.Apply = func(c corrections.Correction) error { return announce("更正了" + c.Labels()) }
 	r.Withdrawal = &corrections.Withdrawal{Name: what, Parent: id, Note: r.Note + "原内容留在项目的“更正步骤、查看记录”中。",
 		Apply: func(string) error { return announce("登记有误，已撤销") }}

@@ -6,13 +6,17 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/slicex"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
 	"gongdi/service/registry"
 	"gongdi/service/support/corrections"
 	"gongdi/service/support/figurelog"
+	"gongdi/service/support/messages"
 )
+
+const noStepDone = "暂无已完成的步骤"
 
 // ProjectRecord returns the correction form (更正) for a project's last completed step, with which staff can reopen that
 // step. If the county allowed the step to be completed despite unmet conditions (先行通过), only the county may reopen it.
@@ -26,34 +30,78 @@ func (s *Service) ProjectRecord(db *gorm.DB, caller model.Caller, id string) (*c
 		return nil, err
 	}
 	if len(done) == 0 {
-		return &corrections.Record{Final: "暂无已完成的步骤"}, nil
+		return &corrections.Record{Final: noStepDone}, nil
 	}
-	last := slices.MaxFunc(done, func(a, b model.ProjectStep) int {
-		return slices.Index(project.Steps, a.Step) - slices.Index(project.Steps, b.Step)
-	})
+	last := findLastStep(done)
 	state, completed := "done", quantity.DateOf(last.DoneAt).Words()+"完成"
+	if last.IsAutomatic {
+		completed += "（自动）"
+	}
 	if last.PassReason != "" {
 		completed += "（先行通过：" + last.PassReason + "）"
 	}
-	r := &corrections.Record{Audited: p, Note: "从最后完成的一步起逐步退回；再次完成时重新核对条件。已定稿的考核结果不变。",
-		Fields: []corrections.Field{corrections.OneOf(string(last.Step), StepStageNames[last.Step], &state,
+	r := &corrections.Record{Audited: p, Note: "从最后完成的一步起逐步退回；退回的步骤须由街道重新确认，社区能看到退回的原因。已定稿的考核结果不变。",
+		Fields: []corrections.Field{corrections.OneOf(string(last.Step), project.StepStageNames[last.Step], &state,
 			corrections.Choice{Value: "done", Label: completed}, corrections.Choice{Value: "open", Label: "尚未完成"})},
 		Apply: func(corrections.Correction) error { return s.reopenStep(db, p, last.Step) },
 	}
 	if last.Step == project.Acceptance {
 		r.Note += "小区的保修期不再从本项目的验收日起算。"
 	}
-	switch {
-	case last.PassReason != "" && caller.Role != model.RoleCounty:
-		r.Final = "先行通过的步骤请由县级更正"
-	case !caller.Role.May(model.CompleteSteps):
-		r.Final = "已完成的步骤请由街道更正"
-	}
+	r.Final = explainFinal(caller, last)
 	return r, nil
 }
 
+func findLastStep(done []model.ProjectStep) model.ProjectStep {
+	return slices.MaxFunc(done, func(a, b model.ProjectStep) int {
+		return slices.Index(project.Steps, a.Step) - slices.Index(project.Steps, b.Step)
+	})
+}
+
+// explainFinal says why the caller may not send a completed step back. It is empty if she may.
+func explainFinal(caller model.Caller, step model.ProjectStep) string {
+	switch {
+	case step.PassReason != "" && caller.Role != model.RoleCounty:
+		return "先行通过的步骤请由县级更正"
+	case !caller.Role.May(model.CompleteSteps):
+		return "已完成的步骤请由街道更正"
+	}
+	return ""
+}
+
+// refuseSendingBack returns an error unless the caller can reopen the project's last completed step.
+func refuseSendingBack(caller model.Caller, v *View) error {
+	if len(v.Steps) == 0 {
+		return corrections.NewFinalError(noStepDone)
+	}
+	if why := explainFinal(caller, findLastStep(v.Steps)); why != "" {
+		return corrections.NewFinalError(why)
+	}
+	return refuseStopped(&v.Project)
+}
+
+// readSentBack returns the correction that reopened each of a project's steps that await the street.
+func (s *Service) readSentBack(tx *gorm.DB, v *View) (map[project.Step]*corrections.Entry, error) {
+	entries := map[project.Step]*corrections.Entry{}
+	for _, step := range v.SentBack {
+		entry, err := s.Corrections.FindLatest(tx, v.ID, string(step))
+		if err != nil {
+			return nil, err
+		}
+		if entry != nil {
+			entries[step] = entry
+		}
+	}
+	return entries, nil
+}
+
+// reopenStep sends a step back. From then on no other act completes it.
 func (s *Service) reopenStep(tx *gorm.DB, p *model.Project, step project.Step) error {
-	if _, err := s.lockProject(tx, p.ID); err != nil {
+	held, err := s.lockProject(tx, p.ID)
+	if err != nil {
+		return err
+	}
+	if err := setSentBack(tx, p.ID, slicex.SortUnique(append(held.SentBack, step))); err != nil {
 		return err
 	}
 	if err := tx.Exec("DELETE FROM project_steps WHERE project_id = ? AND step = ?", p.ID, step).Error; err != nil {
@@ -67,7 +115,14 @@ func (s *Service) reopenStep(tx *gorm.DB, p *model.Project, step project.Step) e
 	if err := figurelog.Record(tx, figurelog.Estate, p.EstateID); err != nil {
 		return err
 	}
-	return s.notifyOfCorrection(tx, p, "项目的“"+StepStageNames[step]+"”一步更正为尚未完成")
+	name := project.StepStageNames[step]
+	err = messages.NotifyCommunity(tx, p.AreaCode, messages.Notification{
+		Kind: "office_project_sent_back", AboutType: "project", AboutID: p.ID, PushText: "改造项目有一步被退回",
+		Text: p.Name + "的“" + name + "”已退回，原因见小区页面。"}, s.Now())
+	if err != nil {
+		return err
+	}
+	return s.notifyOfCorrection(tx, p, "项目的“"+name+"”一步更正为尚未完成")
 }
 
 const lastAcceptance = `SELECT COALESCE(MAX(d.actual), '') FROM projects p

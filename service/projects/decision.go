@@ -41,7 +41,7 @@ func reviewSteps(r *endings.Run, step project.Step, since *time.Time) error {
 	}
 	for _, p := range rows {
 		text := fmt.Sprintf("项目“%s”已经%s，请决定继续、重新表决还是终止", p.Name, project.ConfirmWords[step])
-		if err := r.AddTask(text, "/projects/"+p.ID); err != nil {
+		if err := r.AddTask(text, project.Link(r.EstateID, p.ID)); err != nil {
 			return err
 		}
 	}

@@ -248,6 +248,9 @@ func (s *Service) RecordFindings(ctx context.Context, caller model.Caller, e *mo
 		if err != nil {
 			return nil, err
 		}
+		if err := s.FollowAct(ctx, tx, caller, e.ID); err != nil {
+			return nil, err
+		}
 		after, err := s.readCandidate(tx, e.ID)
 		if err != nil {
 			return nil, err

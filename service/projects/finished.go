@@ -49,7 +49,7 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	}
 	err = refuseHistory(s.DB.Read(ctx), p.ID)
 	if errors.Is(err, ErrHasHistory) {
-		return nil, ErrHasHistory.WithDetail("这个小区的项目正在本系统中办理，请在项目页面登记验收和移交")
+		return nil, ErrHasHistory.WithDetail("这个小区的项目正在本系统中办理，请在小区页面的“工程”中登记验收和移交")
 	}
 	if err != nil {
 		return nil, err
@@ -84,7 +84,7 @@ func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View,
 		e := v.Entry
 		e.BatchYear = year
 		e.Name = strings.Replace(v.Name, fmt.Sprint(v.BatchYear, nameEnding), fmt.Sprint(year, nameEnding), 1)
-		if e.Number, err = nextNumber(tx, year); err != nil {
+		if e.Number, err = s.nextNumber(tx, v.AreaCode, year); err != nil {
 			return nil, err
 		}
 		if err := s.replaceProject(ctx, tx, caller, &v.Project, &e, "change"); err != nil {

@@ -4,12 +4,17 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 
 	"gorm.io/gorm"
 
 	"gongdi/internal/fault"
+	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
+	"gongdi/model/rule/project"
 	"gongdi/model/rule/scheme"
 	"gongdi/service/schemes"
 )
@@ -36,75 +41,169 @@ var (
 )
 
 // FillLedger copies works, money and planned dates from the estate's approved renewal schemes (改造方案) into a project's
-// ledger entry (项目台账). It returns ErrLedgerFilled if the entry already has works or money, and ErrNoApproved if there
-// is nothing to copy.
+// ledger entry (项目台账). It succeeds too if another act has already copied them. It returns ErrLedgerFilled if staff have
+// entered both works and money, and ErrNoApproved if there is nothing to copy.
 func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.Project) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		held, err := s.lockView(tx, p.ID)
+		if _, err := s.lockProject(tx, p.ID); err != nil {
+			return nil, err
+		}
+		v, err := s.advanceAndRead(ctx, tx, caller, p.ID)
 		if err != nil {
 			return nil, err
 		}
-		e := copyEntry(&held.Entry)
-		if e.hasWorksOrMoney() {
+		approved, err := schemes.ApprovedIn(ctx, tx, s.Key, v.EstateID)
+		if err != nil {
+			return nil, err
+		}
+		plan := sumSchemes(approved)
+		hasItsWorks := len(v.Works) > 0 && haveSameWorks(v.Works, plan.works)
+		hasItsMoney := !plan.budget.isEmpty() && v.ownBudget().hasMoneyOf(plan.budget)
+		switch {
+		case hasItsWorks || hasItsMoney:
+			return v, nil
+		case v.hasWorksOrMoney():
 			return nil, ErrLedgerFilled
 		}
-		if err := s.fillFromSchemes(ctx, tx, &e); err != nil {
-			return nil, err
-		}
-		if !e.hasWorksOrMoney() {
-			return nil, ErrNoApproved
-		}
-		if err := s.replaceProject(ctx, tx, caller, p, &e, "change"); err != nil {
-			return nil, err
-		}
-		return s.readView(tx, p.ID)
+		return nil, ErrNoApproved
 	})
 }
 
-func (e *Entry) hasWorksOrMoney() bool { return len(e.Works) > 0 || len(e.Money) > 0 || e.Total > 0 }
+func (e *Entry) hasWorksOrMoney() bool { return len(e.Works) > 0 || !e.ownBudget().isEmpty() }
 
-// fillFromSchemes copies works, money and planned dates into a project entry from the approved renewal schemes (改造方案)
-// of the estate, its buildings and its stairwells. It does nothing if the entry already has works or money. It copies
-// no money if the project shares the budget of a renewal zone (片区).
-func (s *Service) fillFromSchemes(ctx context.Context, tx *gorm.DB, e *Entry) error {
-	if e.hasWorksOrMoney() {
-		return nil
-	}
-	approved, err := schemes.ApprovedIn(ctx, tx, s.Key, e.EstateID)
-	if err != nil {
-		return err
-	}
-	isShared, err := sharesMoney(tx, e)
-	if err != nil {
-		return err
-	}
+// ownBudget returns the project's money without what it shares with its zone.
+func (e *Entry) ownBudget() Budget { return Budget{Total: e.Total, Money: e.Money} }
+
+// hasMoneyOf reports whether two budgets have the same total and sources.
+func (b Budget) hasMoneyOf(other Budget) bool {
+	return b.Total == other.Total && maps.Equal(b.clone().Money, other.clone().Money)
+}
+
+func haveSameWorks(a, b []model.ProjectWork) bool {
+	return slices.EqualFunc(a, b, func(x, y model.ProjectWork) bool {
+		x.ProjectID = y.ProjectID
+		x.Position = y.Position
+		return x == y
+	})
+}
+
+// schemePlan is what some scheme versions plan together, in the terms of the project ledger.
+type schemePlan struct {
+	works  []model.ProjectWork
+	budget Budget
+	dates  map[model.Milestone]quantity.Date
+}
+
+func sumSchemes(versions []schemes.Version) schemePlan {
+	plan := schemePlan{budget: Budget{}.clone(), dates: map[model.Milestone]quantity.Date{}}
 	at := map[string]int{}
-	for _, v := range approved {
+	for _, v := range versions {
 		for _, l := range v.Lines {
 			if l.State != scheme.Planned {
 				continue
 			}
 			if _, there := at[l.Code]; !there {
-				at[l.Code] = len(e.Works)
+				at[l.Code] = len(plan.works)
 				class := cmp.Or(classOf[l.ClassCode], model.ClassComplete)
-				e.Works = append(e.Works, model.ProjectWork{Class: class, Item: l.Name, Unit: l.Unit})
+				plan.works = append(plan.works, model.ProjectWork{Class: class, Item: l.Name, Unit: l.Unit})
 			}
-			e.Works[at[l.Code]].Quantity += l.Quantity
+			plan.works[at[l.Code]].Quantity += l.Quantity
 		}
-		if !isShared {
-			e.Total += v.As.Estimate
-			for _, f := range v.Funds {
-				e.Money[plannedSources[model.MoneyGroupOf(f.Source)]] += f.Amount
-			}
+		plan.budget.Total += v.As.Estimate
+		for _, f := range v.Funds {
+			plan.budget.Money[plannedSources[model.MoneyGroupOf(f.Source)]] += f.Amount
 		}
-		begins, ends := e.Dates[model.Started], e.Dates[model.Finished]
-		if v.As.StartsOn != "" && (begins.Planned == "" || v.As.StartsOn < begins.Planned) {
-			begins.Planned = v.As.StartsOn
-		}
-		ends.Planned = max(ends.Planned, v.As.EndsOn)
-		e.Dates[model.Started], e.Dates[model.Finished] = begins, ends
+		plan.dates[model.Started] = quantity.Earliest(plan.dates[model.Started], v.As.StartsOn)
+		plan.dates[model.Finished] = max(plan.dates[model.Finished], v.As.EndsOn)
 	}
-	return nil
+	return plan
+}
+
+// copyInto replaces the works, the money and each planned date of e, where they are empty or still as the former plan
+// had them. What staff have typed stays, and a milestone that is reached gets no plan.
+func (plan schemePlan) copyInto(e *Entry, former schemePlan, isShared bool) {
+	if len(e.Works) == 0 || haveSameWorks(e.Works, former.works) {
+		e.Works = plan.works
+	}
+	isMoneyFree := e.ownBudget().isEmpty() || e.ownBudget().hasMoneyOf(former.budget)
+	if isMoneyFree && !isShared {
+		e.Total = plan.budget.Total
+		e.Money = plan.budget.Money
+	}
+	dates := map[model.Milestone]model.ProjectDate{}
+	maps.Copy(dates, e.Dates)
+	for m, day := range plan.dates {
+		d := dates[m]
+		isFree := d.Planned == "" || d.Planned == former.dates[m]
+		if isFree && d.Actual == "" {
+			d.Planned = day
+			dates[m] = d
+		}
+	}
+	e.Dates = dates
+}
+
+// copySchemes copies the approved schemes (改造方案) of the estate, its buildings and its stairwells into a project entry,
+// and reports whether it has changed the entry. Each version is copied once, unless the entry was emptied. No money is
+// copied if the project shares the budget of a zone (片区).
+func (s *Service) copySchemes(ctx context.Context, tx *gorm.DB, e *Entry) (bool, error) {
+	approved, err := schemes.ApprovedIn(ctx, tx, s.Key, e.EstateID)
+	if err != nil || len(approved) == 0 {
+		return false, err
+	}
+	refs := slicex.Map(approved, func(v schemes.Version) model.OptionRef {
+		return model.OptionRef{Type: model.RefScheme, ID: v.Scheme.ID, Version: v.As.Version}
+	})
+	hasNew := slices.ContainsFunc(refs, func(ref model.OptionRef) bool { return !slices.Contains(e.CopiedSchemes, ref) })
+	if !hasNew && e.hasWorksOrMoney() {
+		return false, nil
+	}
+	former, err := schemes.ReadVersions(tx, e.CopiedSchemes)
+	if err != nil {
+		return false, err
+	}
+	isShared, err := sharesMoney(tx, e)
+	if err != nil {
+		return false, err
+	}
+	sumSchemes(approved).copyInto(e, sumSchemes(former), isShared)
+	e.CopiedSchemes = refs
+	return hasNew || e.hasWorksOrMoney(), nil
+}
+
+// followSchemes stores what copySchemes changes in a locked project, and returns the project afterwards. Works that
+// are over take nothing from a later scheme.
+func (s *Service) followSchemes(ctx context.Context, tx *gorm.DB, caller model.Caller, held *View) (*View, error) {
+	course := held.FindCourse()
+	isOver := course.Finished != "" || course.Accepted != ""
+	isSettled := held.isImported() || held.IsCompleted(project.Design)
+	if isOver && isSettled {
+		return held, nil
+	}
+	e := copyEntry(&held.Entry)
+	if isChanged, err := s.copySchemes(ctx, tx, &e); err != nil || !isChanged {
+		return held, err
+	}
+	if sameEntry(&e, &held.Entry) {
+		return held, updateColumns(tx, &e.Project, "copied_schemes")
+	}
+	e.UpdatedAt = s.Now()
+	if err := updateColumns(tx, &e.Project, "copied_schemes", "total", "updated_at"); err != nil {
+		return nil, err
+	}
+	if err := saveParts(tx, &e); err != nil {
+		return nil, err
+	}
+	if err := s.recordChange(tx, held, &e.Project, e.Works); err != nil {
+		return nil, err
+	}
+	if err := s.updateEstate(tx, &e.Project); err != nil {
+		return nil, err
+	}
+	if err := s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &e.Project, "copy_scheme", ""); err != nil {
+		return nil, err
+	}
+	return s.recordOverwrite(tx, caller, held, "按业主通过的方案更新")
 }
 
 // sharesMoney reports whether a project belongs to a renewal zone (片区) whose projects share one budget. The amounts in

@@ -3,6 +3,8 @@ package projects
 import (
 	"context"
 
+	"gorm.io/gorm"
+
 	"gongdi/internal/slicex"
 	"gongdi/internal/store"
 	"gongdi/model"
@@ -14,11 +16,16 @@ import (
 type Investment struct {
 	Total, Treasury quantity.Fen // Total is 0 if nobody has entered it
 	HasSources      bool         // the sources are entered, so Treasury is known
+	ByGroup         map[model.MoneyGroup]quantity.Fen
 }
 
 func newInvestment(b Budget) Investment {
-	treasury := (&View{Entry: Entry{Money: b.Money}}).Planned(model.FromTreasury)
-	return Investment{Total: b.Total, Treasury: treasury, HasSources: b.sumSources() > 0}
+	byGroup := map[model.MoneyGroup]quantity.Fen{}
+	for _, source := range model.InvestedSources {
+		byGroup[source.Group] += b.Money[source.Source]
+	}
+	return Investment{Total: b.Total, Treasury: byGroup[model.FromTreasury], HasSources: b.sumSources() > 0,
+		ByGroup: byGroup}
 }
 
 // ZoneInvestment is the shared budget of a zone.
@@ -37,17 +44,47 @@ type PlannedProject struct {
 
 // ListPlanned returns the planned money of an area's projects that are not stopped.
 func (s *Service) ListPlanned(ctx context.Context, areaCode string) ([]PlannedProject, error) {
-	views, err := s.readProjects(s.DB.Read(ctx), "p.area_code BETWEEN ? AND p.stopped_on = ''", access.Area(areaCode))
-	planned := make([]PlannedProject, len(views))
-	for i := range views {
-		v := &views[i]
-		planned[i] = PlannedProject{EstateID: v.EstateID, Own: newInvestment(Budget{Total: v.Total, Money: v.Money})}
-		if v.zone.shared.Total > 0 {
-			planned[i].Zone = &ZoneInvestment{Investment: newInvestment(v.zone.shared), StreetCode: v.StreetCode,
-				Name: v.Zone, IsWithin: v.zone.liesWithin(areaCode)}
-		}
+	return readPlanned(s.DB.Read(ctx), areaCode, "p.area_code BETWEEN ?", access.Area(areaCode))
+}
+
+// plannedMoney has a row for each source of a project, or one without a source.
+const plannedMoney = `SELECT p.id, p.estate_id, p.street_code, p.zone, p.total, COALESCE(m.source, '') AS source,
+COALESCE(m.planned, 0) AS planned FROM projects p LEFT JOIN project_money m ON m.project_id = p.id
+WHERE p.stopped_on = '' AND `
+
+type plannedRow struct {
+	ID, EstateID, StreetCode, Zone string
+	Total, Planned                 quantity.Fen
+	Source                         model.InvestedSource
+}
+
+// readPlanned returns the planned money of the projects that match an SQL condition and are not stopped, the newest
+// first. Every page and report that shows an estate's plan reads it here. ZoneInvestment.IsWithin refers to areaCode.
+func readPlanned(db *gorm.DB, areaCode, where string, args ...any) ([]PlannedProject, error) {
+	rows, err := store.All[plannedRow](db, "the planned money of projects", plannedMoney+where+ledgerOrder, args...)
+	if err != nil {
+		return nil, err
 	}
-	return planned, err
+	zones, err := readZones(db, slicex.Map(rows, func(r plannedRow) string { return r.Zone }))
+	if err != nil {
+		return nil, err
+	}
+	var planned []PlannedProject
+	money := map[model.InvestedSource]quantity.Fen{}
+	for i, r := range rows {
+		money[r.Source] = r.Planned
+		if i+1 < len(rows) && rows[i+1].ID == r.ID {
+			continue
+		}
+		p := PlannedProject{EstateID: r.EstateID, Own: newInvestment(Budget{Total: r.Total, Money: money})}
+		if z := zones[zoneKey{r.StreetCode, r.Zone}]; z.shared.Total > 0 {
+			p.Zone = &ZoneInvestment{Investment: newInvestment(z.shared), StreetCode: r.StreetCode, Name: r.Zone,
+				IsWithin: z.liesWithin(areaCode)}
+		}
+		planned = append(planned, p)
+		clear(money)
+	}
+	return planned, nil
 }
 
 const reportDays = `SELECT r.project_id, r.on_date FROM projects p

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -48,22 +47,32 @@ func (e *Entry) hasOverrides() bool {
 }
 
 // Create opens a renewal project for an estate (立项). If e has no project number, the project gets the next number of
-// its batch year. If e lists neither work items nor planned funding, it is filled in from the estate's approved renewal
-// schemes (see fillFromSchemes).
+// its batch year. What e leaves empty is filled in from the estate's approved schemes. If another act has already
+// opened the project, e is entered into that one; see findAdoptable.
 func (s *Service) Create(ctx context.Context, caller model.Caller, e Entry) (*View, error) {
 	e.Origin = model.ProjectEntered
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		// The transaction may be run again, so each attempt fills in its own copy.
-		attempt := e
-		attempt.Money = maps.Clone(e.Money)
-		attempt.Dates = maps.Clone(e.Dates)
-		if err := s.fillFromSchemes(ctx, tx, &attempt); err != nil {
+		if err := s.DB.LockRows(tx, "estates", "id = ?", e.EstateID); err != nil {
+			return nil, err
+		}
+		attempt := e // The transaction may be run again, so each attempt fills in its own copy.
+		opened, err := s.findAdoptable(tx, caller, &attempt)
+		if err != nil {
+			return nil, err
+		}
+		if opened != nil {
+			if err := s.adopt(ctx, tx, caller, opened, &attempt); err != nil {
+				return nil, err
+			}
+			return s.advanceAndRead(ctx, tx, caller, opened.ID)
+		}
+		if _, err := s.copySchemes(ctx, tx, &attempt); err != nil {
 			return nil, err
 		}
 		if err := s.createProject(ctx, tx, caller, &attempt); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, attempt.ID)
+		return s.advanceAndRead(ctx, tx, caller, attempt.ID)
 	})
 }
 
@@ -82,7 +91,7 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 		return err
 	}
 	if e.Number == "" {
-		if e.Number, err = nextNumber(tx, e.BatchYear); err != nil {
+		if e.Number, err = s.nextNumber(tx, of.AreaCode, e.BatchYear); err != nil {
 			return err
 		}
 	}
@@ -118,7 +127,11 @@ func (s *Service) createProject(ctx context.Context, tx *gorm.DB, caller model.C
 	if err := s.updateEstate(tx, &row); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &e.Project, "create", "")
+	verb := "create"
+	if e.Origin == model.ProjectAutomatic {
+		verb = "open_project"
+	}
+	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &e.Project, verb, "")
 }
 
 const (
@@ -133,7 +146,14 @@ func (s *Service) encryptPerson(person string) string {
 	return s.Vault.Encrypt(personField, person)
 }
 
-func nextNumber(tx *gorm.DB, year int) (string, error) {
+func (s *Service) thisYear() int { return s.Now().In(quantity.Shanghai).Year() }
+
+// nextNumber returns the next free project number of a year. It locks the street of the given area, so that two of its
+// estates do not get the same number at once.
+func (s *Service) nextNumber(tx *gorm.DB, areaCode string, year int) (string, error) {
+	if err := s.DB.LockRows(tx, "areas", "code = ?", model.StreetOf(areaCode)); err != nil {
+		return "", err
+	}
 	prefix := fmt.Sprint(year, "-")
 	var numbers []string // An office's own numbers, such as 2027-1-01, also match, so read more than the highest one.
 	err := tx.Raw("SELECT number FROM projects WHERE number LIKE ? AND number <= ? ORDER BY number DESC LIMIT 500",
@@ -159,7 +179,7 @@ func (s *Service) Replace(ctx context.Context, caller model.Caller, p *model.Pro
 		if err := s.adoptAgreedPaid(tx, p.Zone); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, p.ID)
+		return s.advanceAndRead(ctx, tx, caller, p.ID)
 	})
 }
 
@@ -177,11 +197,16 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 		held.AreaCode, held.CreatedBy, held.CreatedAt, s.Now()
 	row.StreetCode = held.StreetCode
 	row.Origin = held.Origin
+	row.SentBack = held.SentBack
+	row.CopiedSchemes = held.CopiedSchemes
 	row.Result, row.Opinion, row.ReportedOn, row.Receiver = held.Result, held.Opinion, held.ReportedOn, held.Receiver
 	row.Number = cmp.Or(row.Number, held.Number)
 	row.Name = cmp.Or(row.Name, held.Name)
 	row.ResponsiblePerson = s.encryptPerson(e.ResponsiblePerson)
 	row.NumberSlot = held.NumberSlot
+	if err := s.followBatch(tx, &held.Project, &row); err != nil {
+		return err
+	}
 	if row.Number != held.Number {
 		if err := claimNumber(tx, &row); err != nil {
 			return err
@@ -222,15 +247,15 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, &row, verb, e.OverrideReason)
 }
 
-const historyOf = `SELECT (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id) + (SELECT COUNT(*)
-FROM project_reports r WHERE r.project_id = p.id)
+const historyOf = `SELECT (SELECT COUNT(*) FROM project_steps s WHERE s.project_id = p.id AND NOT s.is_automatic)
++ (SELECT COUNT(*) FROM project_reports r WHERE r.project_id = p.id)
 + (SELECT COUNT(*) FROM project_problems q WHERE q.project_id = p.id) + (SELECT COUNT(*) FROM project_papers a
 WHERE a.project_id = p.id)
 + (SELECT COUNT(*) FROM project_days d WHERE d.project_id = p.id) + (CASE WHEN p.result = '' THEN 0 ELSE 1 END)
 FROM projects p WHERE p.id = ?`
 
 // Withdraw deletes a project that was created by mistake, and writes the reason to the audit log. It returns
-// ErrHasHistory if the project has a completed step, progress report, problem, document, work day or inspection result.
+// ErrHasHistory if the project has a confirmed step, progress report, problem, document, work day or inspection result.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Project, reason string) error {
 	return store.Tx(ctx, s.DB, func(tx *gorm.DB) error {
 		held, err := s.lockProject(tx, p.ID)
@@ -252,8 +277,10 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 				return err
 			}
 		}
-		if err := tx.Exec("DELETE FROM project_readings WHERE project_id = ?", p.ID).Error; err != nil {
-			return fmt.Errorf("delete the readings of project %s: %w", p.ID, err)
+		for _, table := range []string{"project_readings", "project_steps"} {
+			if err := tx.Exec("DELETE FROM "+table+" WHERE project_id = ?", p.ID).Error; err != nil {
+				return fmt.Errorf("empty %s of project %s: %w", table, p.ID, err)
+			}
 		}
 		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
 			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
@@ -309,7 +336,7 @@ const (
 
 // checkEntry validates a project entry. It assumes that text lengths and number ranges have already been checked.
 func (s *Service) checkEntry(tx *gorm.DB, e *Entry) error {
-	year := s.Now().In(quantity.Shanghai).Year()
+	year := s.thisYear()
 	switch {
 	case e.BatchYear < firstBatch || e.BatchYear > year+mostYears:
 		return fault.InvalidField("body.batch_year", "批次年份不对")
@@ -466,7 +493,10 @@ func (s *Service) SetDates(ctx context.Context, caller model.Caller, p *model.Pr
 		if err := s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, &held.Project, "date", ""); err != nil {
 			return nil, err
 		}
-		return s.recordOverwrite(tx, caller, held, "修改节点日期")
+		if _, err := s.recordOverwrite(tx, caller, held, "修改节点日期"); err != nil {
+			return nil, err
+		}
+		return s.advanceAndRead(ctx, tx, caller, p.ID)
 	})
 }
 

@@ -326,6 +326,7 @@ func (l *loader) saveEntry(ctx context.Context, r *ledgerRow, e *Entry, old *Vie
 		if err = l.replaceProject(ctx, l.tx, l.caller, &old.Project, e, "import"); err == nil {
 			l.out.Changed++
 			l.out.Items = append(l.out.Items, item)
+			return l.advance(ctx, l.tx, l.caller, old.ID)
 		}
 	}
 	var refusal *fault.Error
@@ -365,13 +366,15 @@ func copyEntry(e *Entry) Entry {
 	return out
 }
 
-// sameEntry reports whether two project entries hold the same data, ignoring zero amounts, empty dates and row keys.
+// sameEntry reports whether two project entries hold the same data, ignoring zero amounts, empty dates, row keys and
+// where the data was copied from.
 func sameEntry(a, b *Entry) bool {
 	return reflect.DeepEqual(plainOf(a), plainOf(b))
 }
 
 func plainOf(e *Entry) Entry {
 	out := copyEntry(e)
+	out.CopiedSchemes = nil
 	maps.DeleteFunc(out.Money, func(_ model.InvestedSource, fen quantity.Fen) bool { return fen == 0 })
 	for k, d := range out.Dates {
 		if out.Dates[k] = (model.ProjectDate{Planned: d.Planned, Actual: d.Actual}); d.Planned == "" && d.Actual == "" {

@@ -132,6 +132,9 @@ func (s *Service) SetManagement(ctx context.Context, caller model.Caller, e *mod
 		if err := s.Audit.RecordOn(ctx, tx, caller, model.RecordManagement, e, "settle", ""); err != nil {
 			return nil, err
 		}
+		if err := s.FollowAct(ctx, tx, caller, e.ID); err != nil {
+			return nil, err
+		}
 		return s.readManagement(tx, e.ID)
 	})
 }

@@ -150,14 +150,17 @@ var stepsOfRecords = map[way.RecordKind]project.Step{way.WillingnessRecord: proj
 	way.SatisfactionRecord: project.Evaluation}
 
 // FollowRecord runs when an estate's record of an offline vote, survey or publicity period (线下登记) is confirmed or
-// withdrawn. On confirmation, it warns if another result takes precedence over the record. On withdrawal of a record
-// whose outcome was "passed", it adds tasks for the street office to review the work that relied on that outcome.
+// withdrawn. On confirmation, it warns if another result takes precedence, and does what is due. On withdrawal of a
+// record that had passed, it adds tasks for the street office to review the work that relied on that outcome.
 func (s *Service) FollowRecord(r *endings.Run, record *outside.Record) error {
 	switch {
 	case record.ScopeType != model.ScopeEstate:
 		return nil
 	case !record.IsWithdrawn():
-		return s.warnIfOutranked(r, record)
+		if err := s.warnIfOutranked(r, record); err != nil {
+			return err
+		}
+		return s.FollowAct(r.Ctx, r.Tx, r.Caller, record.EstateID)
 	case !record.IsPassed:
 		return nil
 	case record.Kind == way.ManagerRecord:

@@ -167,7 +167,7 @@ func newLedgerProgress(v *View, marks []entryMark) project.Progress {
 		Project: project.Entry{
 			ID: v.ID, OpenedOn: cmp.Or(v.Dates[model.SetUp].Actual, quantity.DateOf(v.CreatedAt)), StoppedOn: v.StoppedOn,
 			DoneOn: map[project.Step]quantity.Date{}, LetPass: map[project.Step]bool{},
-			IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
+			SentBack: map[project.Step]string{}, IsImported: v.isImported(), IsWorkedOn: len(marks)+len(v.Steps) > 0,
 			Departments: v.listActiveDepartments(),
 		},
 	}

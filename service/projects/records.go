@@ -17,6 +17,7 @@ import (
 	"gongdi/service/notices"
 	"gongdi/service/outside"
 	"gongdi/service/schemes"
+	"gongdi/service/support/corrections"
 	"gongdi/service/surveys"
 	"gongdi/service/voting"
 )
@@ -37,7 +38,8 @@ type records struct {
 	buildings        map[string][]model.Building
 	collections      map[string]dues.EstateCollections
 	outside          map[string]outside.Records
-	marks            map[string][]entryMark // by project ID
+	marks            map[string][]entryMark                         // by project ID
+	sentBack         map[string]map[project.Step]*corrections.Entry // by project ID
 	posted           notices.SchemeNotices
 	postedByBuilding notices.SchemeNotices
 	results          []notices.ResultNotice
@@ -91,6 +93,12 @@ func (s *Service) addOfficeRecords(tx *gorm.DB, r *records, estateIDs []string, 
 	if r.marks, err = readEntryMarks(tx, views); err != nil {
 		return err
 	}
+	r.sentBack = map[string]map[project.Step]*corrections.Entry{}
+	for i := range views {
+		if r.sentBack[views[i].ID], err = s.readSentBack(tx, &views[i]); err != nil {
+			return err
+		}
+	}
 	return r.readManagements(tx, estateIDs)
 }
 
@@ -110,6 +118,9 @@ func (r *records) newProgress(estateID string, v *View) (project.Progress, Conse
 	var p project.Progress
 	if v != nil {
 		p = newLedgerProgress(v, r.marks[v.ID])
+		for step, entry := range r.sentBack[v.ID] {
+			p.Project.SentBack[step] = entry.Reason
+		}
 	}
 	p.EstateID = estateID
 	p.Today = quantity.DateOf(r.now)

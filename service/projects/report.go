@@ -62,7 +62,10 @@ AND NOT EXISTS (SELECT 1 FROM project_reports r WHERE r.project_id = projects.id
 		if err := files.Attach(tx, caller, ReportPictures(r.ID), pictures, "body.file_ids"); err != nil {
 			return nil, err
 		}
-		return &r, s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, p, "report", "")
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, p, "report", ""); err != nil {
+			return nil, err
+		}
+		return &r, s.advance(ctx, tx, caller, p.ID)
 	})
 }
 
@@ -151,7 +154,10 @@ func (s *Service) CloseProblem(ctx context.Context, caller model.Caller, p *mode
 		if err != nil {
 			return nil, fmt.Errorf("close problem %s: %w", id, err)
 		}
-		return &q, s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, p, "solve", "")
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.ReportProjects, p, "solve", ""); err != nil {
+			return nil, err
+		}
+		return &q, s.advance(ctx, tx, caller, p.ID)
 	})
 }
 
@@ -183,7 +189,10 @@ func (s *Service) FilePaper(ctx context.Context, caller model.Caller, p *model.P
 		if err := files.Attach(tx, caller, PaperPages(paper.ID), pages, "body.file_ids"); err != nil {
 			return nil, err
 		}
-		return &paper, s.Audit.RecordOn(ctx, tx, caller, rightToRecord(caller), p, "paper", "")
+		if err := s.Audit.RecordOn(ctx, tx, caller, rightToRecord(caller), p, "paper", ""); err != nil {
+			return nil, err
+		}
+		return &paper, s.advance(ctx, tx, caller, p.ID)
 	})
 }
 

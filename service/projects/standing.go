@@ -8,17 +8,13 @@ import (
 	"gongdi/model/rule/project"
 )
 
-// StepStageNames maps each step of a renewal project to the Chinese name that the console shows for it.
-var StepStageNames = map[project.Step]string{project.Survey: "摸底和意愿", project.Design: "方案和表决",
-	project.Construction: "施工", project.Acceptance: "验收", project.Evaluation: "评估"}
-
 // Completion describes a project step that the caller can mark as complete. Awaits lists the codes of the conditions
 // that must be met first.
 type Completion struct {
 	ProjectID string       `json:"project_id" doc:"the id of the project; empty if the project has not been created (立项) yet"`
 	Step      project.Step `json:"step" enum:"@project_step"`
 	Words     string       `json:"words" example:"确认完工"`
-	Awaits    []string     `json:"awaits" doc:"the codes of the step's unmet conditions; a form that meets them all offers to complete the step"`
+	Awaits    []string     `json:"awaits" doc:"the codes of the step's unmet conditions"`
 }
 
 // ProjectStage is the current stage (阶段) and the next step (下一步) of one renewal project. It may differ from the
@@ -26,7 +22,7 @@ type Completion struct {
 type ProjectStage struct {
 	project.Way
 	Step       project.Step // the step that completes the current stage; empty if the project has ended
-	Completion *Completion  // the step that the caller is offered to complete; nil if none
+	Completion *Completion  // the step that awaits the street; nil if none, or if the caller cannot complete it
 }
 
 // FindStanding returns a project's stage, its next step, and the step that the caller is offered to complete.
@@ -37,25 +33,39 @@ func (s *Service) FindStanding(ctx context.Context, caller model.Caller, v *View
 	}
 	standing := ProjectStage{Way: project.FindWay(progress)}
 	standing.Step = standing.Stage.Step()
-	step := v.CurrentStep()
-	collectsFirst := step == project.Design && progress.OwesCollection()
-	if step != "" && v.StoppedOn == "" && !collectsFirst && caller.May(model.CompleteSteps) {
-		standing.Completion = &Completion{ProjectID: v.ID, Step: step, Words: project.ConfirmWords[step]}
-		standing.Completion.Awaits = slicex.Map(progress.Missing(step), func(gap project.Gap) string { return gap.Code })
+	after := progress.AssumeDue()
+	for _, step := range project.Steps {
+		if after.Done[step] {
+			continue
+		}
+		isNext := standing.Next != nil && standing.Next.Code == project.CodeComplete
+		if isNext || after.NeedsStreet(step) {
+			standing.Completion = newCompletion(caller, v, &after, step)
+		}
+		break
 	}
 	return standing, nil
 }
 
-// FindOpeningCompletion returns the first project step if the caller could complete it immediately after creating a
-// project (立项) for the estate. It returns nil if the step's conditions are unmet, or the caller may not complete steps.
+// newCompletion returns nil if the caller cannot complete the project's steps.
+func newCompletion(caller model.Caller, v *View, progress *project.Progress, step project.Step) *Completion {
+	if v.StoppedOn != "" || !caller.May(model.CompleteSteps) {
+		return nil
+	}
+	return &Completion{ProjectID: v.ID, Step: step, Words: project.ConfirmWords[step],
+		Awaits: slicex.Map(progress.Missing(step), func(gap project.Gap) string { return gap.Code })}
+}
+
+// FindOpeningCompletion returns the first project step if creating a project (立项) for the estate would complete it. It
+// returns nil if the step's conditions are unmet, or the caller may not complete steps.
 func (s *Service) FindOpeningCompletion(ctx context.Context, caller model.Caller,
 	estateID string) (*Completion, error) {
 	unopened := &View{Entry: Entry{Project: model.Project{EstateID: estateID}}}
-	standing, err := s.FindStanding(ctx, caller, unopened)
-	if err != nil || standing.Completion == nil || len(standing.Completion.Awaits) > 0 {
+	progress, err := s.readProgress(s.DB.Read(ctx), unopened)
+	if err != nil || len(progress.Missing(project.Survey)) > 0 {
 		return nil, err
 	}
-	return standing.Completion, nil
+	return newCompletion(caller, unopened, &progress, project.Survey), nil
 }
 
 // FindStages returns the stage of each project, by its id.

@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/rule/project"
 	"gongdi/service/registry"
+	"gongdi/service/support/corrections"
 	"gongdi/service/support/figurelog"
 )
 
@@ -30,6 +31,7 @@ type StepStatus struct {
 	Missing  []project.Gap      // the conditions that are currently unmet, even for a completed step
 	Optional []project.Gap      // missing items that do not block the step's completion
 	Links    map[string]string  // link to the page on which each gap is resolved, by gap code
+	SentBack *corrections.Entry // the correction that reopened the step; nil unless it still awaits the street
 }
 
 // Stages returns the status of a project's five steps, in order.
@@ -38,10 +40,14 @@ func (s *Service) Stages(ctx context.Context, v *View) ([]StepStatus, error) {
 	if err != nil {
 		return nil, err
 	}
+	sentBack, err := s.readSentBack(s.DB.Read(ctx), v)
+	if err != nil {
+		return nil, err
+	}
 	out := make([]StepStatus, 0, len(project.Steps))
 	for _, step := range project.Steps {
 		stage := StepStatus{Step: step, Missing: facts.Missing(step), Optional: facts.ListOptional(step),
-			Links: map[string]string{}}
+			Links: map[string]string{}, SentBack: sentBack[step]}
 		for _, gap := range slices.Concat(stage.Missing, stage.Optional) {
 			stage.Links[gap.Code] = facts.LinkOf(gap)
 		}
@@ -65,7 +71,8 @@ func CheckStep(step project.Step) error {
 }
 
 // Complete marks a project step as completed. If its conditions are unmet, it returns ErrGate with their list, unless
-// the county waives them (放行) by giving a passReason. It returns ErrStepDone if the step is already completed.
+// the county waives them (放行) by giving a passReason. Earlier steps that are due are completed first. It returns
+// ErrStepDone if somebody has already confirmed the step, and changes nothing if another act has completed it.
 func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Project, step project.Step,
 	passReason string) (*View, error) {
 	if passReason != "" {
@@ -74,9 +81,15 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 	}
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
+		if err := s.advanceThrough(ctx, tx, caller, p.ID, project.Steps[:slices.Index(project.Steps, step)]); err != nil {
+			return nil, err
+		}
 		v, err := s.lockView(tx, p.ID)
 		if err != nil {
 			return nil, err
+		}
+		if slices.ContainsFunc(v.Steps, func(d model.ProjectStep) bool { return d.Step == step && d.IsAutomatic }) {
+			return v, nil
 		}
 		if v.IsCompleted(step) {
 			return nil, ErrStepDone
@@ -93,10 +106,10 @@ func (s *Service) Complete(ctx context.Context, caller model.Caller, p *model.Pr
 			}
 			row.PassReason = passReason
 		}
-		if err := s.recordStep(ctx, tx, caller, p, &row); err != nil {
+		if err := s.recordStep(ctx, tx, caller, &v.Project, &row); err != nil {
 			return nil, err
 		}
-		return s.readView(tx, p.ID)
+		return s.advanceAndRead(ctx, tx, caller, p.ID)
 	})
 }
 
@@ -106,6 +119,11 @@ func (s *Service) recordStep(ctx context.Context, tx *gorm.DB, caller model.Call
 	if err := tx.Create(row).Error; err != nil {
 		return fmt.Errorf("complete step %s of project %s: %w", row.Step, p.ID, err)
 	}
+	if i := slices.Index(p.SentBack, row.Step); i >= 0 {
+		if err := setSentBack(tx, p.ID, slices.Concat(p.SentBack[:i], p.SentBack[i+1:])); err != nil {
+			return err
+		}
+	}
 	if row.Step == project.Acceptance {
 		if err := acceptEstate(tx, p); err != nil {
 			return err
@@ -114,6 +132,9 @@ func (s *Service) recordStep(ctx context.Context, tx *gorm.DB, caller model.Call
 	verb := "complete_" + string(row.Step)
 	if row.PassReason != "" {
 		verb = "pass_" + string(row.Step)
+	}
+	if row.IsAutomatic {
+		verb = "advance_" + string(row.Step)
 	}
 	if err := s.Audit.RecordOn(ctx, tx, caller, model.CompleteSteps, p, verb, row.PassReason); err != nil {
 		return err

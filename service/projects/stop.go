@@ -132,7 +132,8 @@ func (s *Service) addStopTasks(r *endings.Run) error {
 		return err
 	}
 	if v.OpenProblems > 0 {
-		if err := r.AddTask(fmt.Sprintf("尚有 %d 个问题未销号，请明确由谁整改", v.OpenProblems), "/projects/"+v.ID); err != nil {
+		text := fmt.Sprintf("尚有 %d 个问题未销号，请明确由谁整改", v.OpenProblems)
+		if err := r.AddTask(text, project.Link(v.EstateID, v.ID)); err != nil {
 			return err
 		}
 	}

@@ -319,10 +319,12 @@ func loadParts(tx *gorm.DB, views []View, directory *county.Directory) error {
 				return []any{&d.ProjectID, &d.Milestone, &d.Planned, &d.Actual}
 			}),
 		}, store.Query{
-			SQL:  "SELECT project_id, step, staff_id, done_at, pass_reason, lacked FROM project_steps WHERE " + ofProjects,
+			SQL: "SELECT project_id, step, staff_id, done_at, pass_reason, lacked, is_automatic FROM project_steps WHERE " +
+				ofProjects,
 			Args: args,
 			NextRow: store.AppendTo(&steps, func(d *model.ProjectStep) []any {
-				return []any{&d.ProjectID, &d.Step, &d.StaffID, &d.DoneAt, &d.PassReason, store.JSONColumn(&d.Lacked)}
+				return []any{&d.ProjectID, &d.Step, &d.StaffID, &d.DoneAt, &d.PassReason, store.JSONColumn(&d.Lacked),
+					&d.IsAutomatic}
 			}),
 		}, store.Query{
 			SQL:  "SELECT project_id, department FROM project_departments WHERE " + ofProjects + " ORDER BY department",
@@ -349,7 +351,9 @@ func loadParts(tx *gorm.DB, views []View, directory *county.Directory) error {
 		v.Departments = append(v.Departments, Department{Code: d.Department,
 			Name: directory.NameOf(v.AreaCode, d.Department), Retired: !directory.IsActive(d.Department)})
 	}
-	slices.SortStableFunc(steps, func(a, b *model.ProjectStep) int { return a.DoneAt.Compare(b.DoneAt) })
+	slices.SortStableFunc(steps, func(a, b *model.ProjectStep) int { // One act can complete several steps.
+		return cmp.Or(a.DoneAt.Compare(b.DoneAt), slices.Index(project.Steps, a.Step)-slices.Index(project.Steps, b.Step))
+	})
 	for _, d := range steps {
 		at[d.ProjectID].Steps = append(at[d.ProjectID].Steps, *d)
 	}

@@ -53,7 +53,10 @@ func (s *Service) setEstateDates(ctx context.Context, tx *gorm.DB, caller model.
 	if err := figurelog.Record(tx, figurelog.Estate, e.ID); err != nil {
 		return err
 	}
-	return s.Audit.RecordOn(ctx, tx, caller, model.EditRegistry, e, "date", reason)
+	if err := s.Audit.RecordOn(ctx, tx, caller, model.EditRegistry, e, "date", reason); err != nil {
+		return err
+	}
+	return s.EstateDated.Run(ctx, tx, caller, e.ID)
 }
 
 func snapshotDates(e *model.Estate) (values corrections.Snapshot) {

@@ -56,6 +56,8 @@ type Hooks struct {
 	// HomesLeaving is a hook that runs before homes of an estate are deleted, and removes the rows that must not
 	// prevent that.
 	HomesLeaving func(tx *gorm.DB, estateID string, homes []string) error
+	// EstateDated runs when an estate's year of completion or day of acceptance is entered.
+	EstateDated EstateHooks
 }
 
 // The vault field names under which personal data is encrypted and indexed by HMAC.

@@ -8,24 +8,25 @@ import (
 	"gongdi/model/rule/collect"
 	"gongdi/service/funds"
 	"gongdi/service/funds/dues"
-	"gongdi/service/schemes"
+	"gongdi/service/projects"
 )
 
 // EstateMoney holds the planned cost of an estate's renewal, and the money that its residents have paid.
 type EstateMoney struct {
-	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"the planned funding of the renewal; omitted until a published scheme names an amount"`
+	Planned   *PlannedMoney   `json:"planned_money,omitempty" doc:"the planned funding of the renewal; omitted until a project or a published scheme names an amount"`
 	Collected *CollectedMoney `json:"collected,omitempty" doc:"the amounts that the estate's collections (筹资) ask for and have received; omitted while no collection asks for anything"`
 	Gifts     quantity.Fen    `json:"gifts_fen,omitempty" doc:"the money paid on households' voluntary offers, in fen, before refunds; not included in collected"`
 
 	GiftsRefunded quantity.Fen `json:"gifts_refunded_fen,omitempty" doc:"the part of gifts_fen that was refunded"`
 }
 
-// PlannedMoney is the funding that an estate's published renewal schemes plan for, whether or not it has been received.
-// See schemes.ReadEstateFinancing for which schemes count.
+// PlannedMoney is an estate's plan of money; see projects.MoneyPlan.
 type PlannedMoney struct {
-	Total   quantity.Fen    `json:"total_fen"`
-	Sources []PlannedSource `json:"sources" doc:"the planned amounts by source of money, the largest first"`
-	PerHome string          `json:"per_home_words,omitempty" doc:"the residents' part of the cost for an average home, as Chinese text"`
+	Total      quantity.Fen    `json:"total_fen,omitempty" doc:"omitted if nobody has entered the total"`
+	Sources    []PlannedSource `json:"sources" doc:"the planned amounts by source of money, the largest first"`
+	PerHome    string          `json:"per_home_words,omitempty" doc:"the residents' part of the cost for an average home, as Chinese text"`
+	Note       string          `json:"note,omitempty" doc:"what the total leaves out, such as the shared budget of a zone"`
+	IsOfScheme bool            `json:"of_scheme,omitempty" doc:"true while no project has any money, so that the figures are those of the published schemes"`
 }
 
 // PlannedSource is the money that is planned from one source.
@@ -46,11 +47,11 @@ type CollectedMoney struct {
 // ReadEstateMoney reads an estate's planned and collected money.
 func (s *Service) ReadEstateMoney(ctx context.Context, estateID string) (EstateMoney, error) {
 	var money EstateMoney
-	financing, err := schemes.ReadEstateFinancing(s.DB.Read(ctx), s.Voting.Key, estateID)
+	plan, err := s.Projects.ReadMoneyPlan(ctx, estateID)
 	if err != nil {
 		return money, err
 	}
-	money.Planned = newPlannedMoney(financing)
+	money.Planned = newPlannedMoney(plan)
 	sums, err := dues.SumEstates(s.DB.Read(ctx), []string{estateID})
 	if err != nil {
 		return money, err
@@ -64,15 +65,14 @@ func (s *Service) ReadEstateMoney(ctx context.Context, estateID string) (EstateM
 	return money, err
 }
 
-func newPlannedMoney(f schemes.Financing) *PlannedMoney {
-	planned := &PlannedMoney{PerHome: f.DescribePerHome()}
-	for _, sum := range f.Sources {
-		planned.Total += sum.Amount
+func newPlannedMoney(plan projects.MoneyPlan) *PlannedMoney {
+	if plan.IsEmpty() {
+		return nil
+	}
+	planned := &PlannedMoney{Total: plan.Total, PerHome: plan.PerHome, Note: plan.Note, IsOfScheme: plan.IsOfScheme}
+	for _, sum := range plan.Sources {
 		planned.Sources = append(planned.Sources,
 			PlannedSource{Source: sum.Source, Amount: sum.Amount, IsResidents: sum.IsResidents()})
-	}
-	if planned.Total == 0 {
-		return nil
 	}
 	return planned
 }

@@ -50,11 +50,12 @@ type EstateProject struct {
 
 // EstateStep is a completed step of a project.
 type EstateStep struct {
-	ProjectID string       `json:"project_id"`
-	Step      project.Step `json:"step" enum:"@project_step"`
-	Words     string       `json:"words" gorm:"-" doc:"the Chinese name of the step, as the estate's stages use it"`
-	DoneAt    time.Time    `json:"done_at"`
-	LetPass   bool         `json:"passed_by_county"`
+	ProjectID   string       `json:"project_id"`
+	Step        project.Step `json:"step" enum:"@project_step"`
+	Words       string       `json:"words" gorm:"-" doc:"the Chinese name of the step, as the estate's stages use it"`
+	DoneAt      time.Time    `json:"done_at"`
+	LetPass     bool         `json:"passed_by_county"`
+	IsAutomatic bool         `json:"automatic,omitempty" doc:"true if another act completed the step, such as recording the start of works"`
 }
 
 // EstateResidents holds counts of how an estate's residents can be reached. Pending counts requests; the other fields
@@ -77,8 +78,8 @@ WHERE s.estate_id = @estate AND s.stage = 'open' ORDER BY s.created_at, s.id`
 WHERE area_code = @area AND motion_id = '' AND audience_id IN ` + registry.PlacesOfEstate + ` ORDER BY created_at, id`
 	projectsOnPage = `SELECT id, name, batch_year, created_at, stopped_on FROM projects WHERE estate_id = @estate
 ORDER BY batch_year, id`
-	stepsOnPage = `SELECT t.project_id, t.step, t.done_at, t.pass_reason <> '' AS let_pass FROM projects p
-JOIN project_steps t ON t.project_id = p.id WHERE p.estate_id = @estate ORDER BY t.done_at`
+	stepsOnPage = `SELECT t.project_id, t.step, t.done_at, t.pass_reason <> '' AS let_pass, t.is_automatic
+FROM projects p JOIN project_steps t ON t.project_id = p.id WHERE p.estate_id = @estate ORDER BY t.done_at`
 	residentsOnPage = `SELECT (SELECT COUNT(DISTINCT x.property_id) FROM ` + registry.ActiveBindingsNow + ` x
   WHERE x.estate_id = @estate) AS bound,
 (SELECT COUNT(*) FROM properties p JOIN bindings x ON x.property_id = p.id

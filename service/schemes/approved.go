@@ -124,6 +124,23 @@ func ApprovedIn(ctx context.Context, tx *gorm.DB, key *evidence.Key, estateID st
 	return out, nil
 }
 
+// ReadVersions returns the scheme versions that refs name.
+func ReadVersions(tx *gorm.DB, refs []model.OptionRef) ([]Version, error) {
+	versions := make([]Version, len(refs))
+	for i, ref := range refs {
+		row, err := readScheme(tx, ref.ID)
+		if err != nil {
+			return nil, err
+		}
+		v, err := readVersion(tx, row, ref.Version)
+		if err != nil {
+			return nil, err
+		}
+		versions[i] = *v
+	}
+	return versions, nil
+}
+
 func approvedVersion(tx *gorm.DB, key *evidence.Key, row *model.Scheme) (*Version, error) {
 	number, err := decidedVersion(tx, key, row, voting.VerdictPassed)
 	if err != nil || number == 0 {

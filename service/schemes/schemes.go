@@ -28,6 +28,13 @@ type Service struct {
 	Notices *notices.Service
 	Surveys *surveys.Service
 	store.Clock
+	Hooks
+}
+
+// Hooks holds the calls to services that this package cannot import.
+type Hooks struct {
+	// Written runs when a scheme is drafted, revised or published.
+	Written registry.EstateHooks
 }
 
 // Errors for changes to schemes.

@@ -48,6 +48,8 @@ type Hooks struct {
 	ReadCases func(db *gorm.DB, ids []string) (map[string]model.Complaint, error)
 	// ListDoubted is a hook that returns the open doubts (待核实) about survey answers in the given estates.
 	ListDoubted func(db *gorm.DB, estateIDs []string) ([]model.Doubt, error)
+	// Closed runs when staff close a survey of one estate.
+	Closed registry.EstateHooks
 }
 
 // Errors that reject an operation on a survey.
@@ -117,7 +119,13 @@ func (s *Service) changeSurvey(ctx context.Context, caller model.Caller, id, ver
 		if err := store.Update(tx, "save survey "+id, id, v); err != nil {
 			return nil, err
 		}
-		return v, s.Audit.RecordOn(ctx, tx, caller, model.WriteSurveys, v, verb, "")
+		if err := s.Audit.RecordOn(ctx, tx, caller, model.WriteSurveys, v, verb, ""); err != nil {
+			return nil, err
+		}
+		if v.ClosedAt == nil || v.AudienceType != model.ToEstate {
+			return v, nil
+		}
+		return v, s.Closed.Run(ctx, tx, caller, v.AudienceID)
 	})
 }
 

@@ -11,6 +11,7 @@ import (
 	"gongdi/internal/fault"
 	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/service/support/identity"
 	"gongdi/service/voting/motion"
 )
 
@@ -54,6 +55,9 @@ func (s *Service) Seal(ctx context.Context, caller model.Caller, id, reason stri
 			return err
 		}
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
+			return err
+		}
+		if err := s.Progressed.Run(ctx, tx, caller, m.EstateID); err != nil {
 			return err
 		}
 		return s.UpdateQuestionnaire(tx, m)
@@ -163,6 +167,9 @@ func (s *Service) sealIfDue(ctx context.Context, id string) (*model.Motion, erro
 			return err
 		}
 		if _, err := s.settleReplaced(ctx, tx, m); err != nil {
+			return err
+		}
+		if err := s.Progressed.Run(ctx, tx, identity.Console, m.EstateID); err != nil {
 			return err
 		}
 		return s.warnStreetOfProxies(tx, m)

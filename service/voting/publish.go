@@ -102,7 +102,10 @@ func (s *Service) PublishKeeping(ctx context.Context, caller model.Caller, id, d
 		if err := s.linkOptions(tx, m); err != nil {
 			return Publication{}, err
 		}
-		return Publication{Motion: m, Warnings: found.Warnings}, s.publishRoll(ctx, tx, caller, m, r)
+		if err := s.publishRoll(ctx, tx, caller, m, r); err != nil {
+			return Publication{}, err
+		}
+		return Publication{Motion: m, Warnings: found.Warnings}, s.Progressed.Run(ctx, tx, caller, m.EstateID)
 	})
 }
 

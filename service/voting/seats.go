@@ -102,6 +102,9 @@ func (s *Service) RecordLot(ctx context.Context, caller model.Caller, of *model.
 		if err := s.saveOutcome(tx, m); err != nil { // This also refreshes the overview's statistics.
 			return err
 		}
+		if err := s.Progressed.Run(ctx, tx, caller, m.EstateID); err != nil {
+			return err
+		}
 		return errors.Join(s.notifyVoters(tx, m, n),
 			s.Audit.RecordOn(ctx, tx, caller, model.ConductMotions, m, "record_lot", of.Title))
 	})

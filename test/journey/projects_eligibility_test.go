@@ -18,7 +18,7 @@ func TestAnEstateOf2003SaysWhyAndWhatTheCountyCanDo(t *testing.T) {
 		"the county changes the year": func(s *street, _ string) {
 			profile := object{"policy_title": "实施细则", "policy_number": "", "built_until": 2005, "hide_ranks": false}
 			s.Put(s.Staff(model.RoleAdmin, apitest.Street[:6]), staffAPI+"county", profile).Want(200)
-			s.wantWay(estate, "scheme complete_step").Lacks(why, admit)
+			s.wantWay(estate, "scheme write_scheme").Lacks(why, admit)
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -79,7 +79,7 @@ func TestOnlyAYesInASurveyCountsAsConsent(t *testing.T) {
 
 		s.fillSurvey(s.askByTemplate(estate), estate, 4, fields{"agree": "agree"})
 		s.wantAgreement(id, "survey passed 同意 4/6 户")
-		if way := s.wantWay(estate, "scheme complete_step"); len(way.Items("lacking")) > 0 {
+		if way := s.wantWay(estate, "scheme write_scheme"); len(way.Items("lacking")) > 0 {
 			t.Errorf("a willing estate with a project lacks something: %s", way.Raw)
 		}
 		s.Post(s.clerk, path+"/steps/survey/complete", fields{}).Want(200)
@@ -113,7 +113,7 @@ func TestACommunitysSurveyCountsForEachOfItsEstates(t *testing.T) {
 				want = wants[i]
 			}
 			way := e.wantAgreement(id, want)
-			if isNext := way.Text("next", "code") == "open_project"; isNext != strings.Contains(want, " passed") {
+			if isNext := way.Text("next", "code") == "fill_findings"; isNext != strings.Contains(want, " passed") {
 				t.Errorf("estate %d: %s", i, way.Raw)
 			}
 		}
@@ -144,7 +144,7 @@ func TestAnEstateConsentsWhenEachOfItsBuildingsHas(t *testing.T) {
 		pass(buildings[1], nil)
 		pass(buildings[2], nil)
 		s.wantAgreement(id, "buildings passed 3/3 栋通过").Has(`"roll_heads":null`, `"agree_heads":null`)
-		s.wantWay(estate, "willingness open_project")
+		s.wantWay(estate, "willingness write_scheme")
 		path := projects + "/" + s.Post(s.clerk, projects, s.renewal(fields{"estate_id": id})).Want(201).Text("id")
 		s.Post(s.clerk, path+"/steps/survey/complete", fields{}).Want(200)
 
@@ -160,7 +160,7 @@ func TestAnEstateConsentsWhenEachOfItsBuildingsHas(t *testing.T) {
 		}
 		s.wantWay(estate, "vote wait_publicity")
 		s.passBoardDays(20)
-		s.wantWay(estate, "vote complete_step")
+		s.wantWay(estate, "vote contractor")
 
 		s.annulDecision(first)
 		s.wantAgreement(id, "buildings annulled 2/3 栋通过")

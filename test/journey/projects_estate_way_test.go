@@ -35,14 +35,13 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		s.carry(estate, nil)
 		vote := s.wantWay(estate, "willingness post_result").Text("next", "target_id")
 		s.publicity(estate, fields{"subject": "result", "about": fields{"type": "motion", "id": vote}})
-		s.wantWay(estate, "willingness open_project")
-		s.wantNextSteps(community, "open_project")
+		s.wantWay(estate, "willingness write_scheme")
+		s.wantNextSteps(community, "write_scheme")
 
 		path := projects + "/" + s.Post(s.clerk, projects,
 			fields{"estate_id": s.estates[estate], "batch_year": s.Now().Year() + 1}).Want(201).Text("id")
-		s.wantWay(estate, "scheme complete_step")
-		s.wantNextSteps(community)
-		s.wantNextSteps(s.clerk, "complete_step")
+		s.wantWay(estate, "scheme write_scheme")
+		s.wantNextSteps(community, "write_scheme")
 		s.Post(s.clerk, path+"/steps/survey/complete", fields{}).Want(200)
 		s.wantWay(estate, "scheme write_scheme")
 		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "no_approved_scheme")
@@ -68,12 +67,13 @@ func TestAnEstateIsLedFromItsFindingsToItsLedger(t *testing.T) {
 		}
 		s.Post(s.clerk, motion+"/close", fields{"reason": "全部收回"}).Want(200)
 		s.publicity(estate, fields{"subject": "result", "about": fields{"type": "motion", "id": vote}})
-		s.wantWay(estate, "vote fill_ledger")
+		s.wantWay(estate, "vote open_collection")
 		filled := s.Post(community, path+"/fill-ledger", nil).Want(200)
 		if len(filled.Items("works")) != 2 || filled.Number("total_fen") != 17000000 ||
 			filled.Text("dates", "finished", "planned") != "2027-06-30" {
 			t.Errorf("%s", filled.Raw)
 		}
+		s.Put(s.clerk, path, s.renewal(fields{"batch_year": s.Now().Year() + 1})).Want(200)
 		s.Post(s.clerk, path+"/fill-ledger", nil).Code(409, "ledger_filled")
 		s.wantWay(estate, "vote open_collection")
 		s.Put(community, scheme+"/collection", fields{"passed_over": true}).Want(204)

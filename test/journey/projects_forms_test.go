@@ -39,7 +39,7 @@ func TestOpeningAProjectOnAWillingEstateLeadsToItsScheme(t *testing.T) {
 		for token, isAllowed := range map[string]bool{s.clerk: true, h.Staff(model.RoleCounty, "520523"): false} {
 			p := s.Get(token, path).Want(200)
 			if p.Text("way", "stage") != "scheme" || p.Text("way", "next", "code") != "write_scheme" ||
-				p.At("way", "next", "allowed") != isAllowed || p.Text("completion", "step") != "design" {
+				p.At("way", "next", "allowed") != isAllowed || p.At("completion") != nil {
 				t.Errorf("the project's page: %s", p.Raw)
 			}
 		}

@@ -51,7 +51,6 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 			shown.Text("consents", "willingness_agreement", "outcome") != "passed" {
 			t.Errorf("%s", shown.Raw)
 		}
-		s.Post(s.clerk, path+"/steps/survey/complete", map[string]any{}).Code(409, "step_done")
 		s.Post(s.clerk, path+"/steps/party/complete", map[string]any{}).Code(404, "not_found")
 
 		gate("design", "scheme", "publicity", "works", "budget", "responsible")
@@ -68,6 +67,7 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.Wait(40 * 24 * time.Hour)
 		s.clerk, owner = h.Staff(model.RoleStreet, apitest.Street), s.Resident("objector")
 		done("design")
+		s.Post(s.clerk, path+"/steps/design/complete", map[string]any{}).Code(409, "step_done")
 
 		gate("construction", "contractor", "started", "finished", "works_done")
 		s.file(path, "budget_review", "施工图预算评审报告")

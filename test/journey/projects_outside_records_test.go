@@ -28,7 +28,7 @@ func TestOnePersonAloneMakesNoOutsideRecord(t *testing.T) {
 
 		r.Post(r.clerk, confirm, nil).Want(200)
 		r.wantSource("甲", "outside passed")
-		if since := r.wantWay("甲", "willingness open_project").Text("since"); since != "2025-03-01" {
+		if since := r.wantWay("甲", "willingness fill_findings").Text("since"); since != "2025-03-01" {
 			t.Errorf("the stage began on %s", since)
 		}
 		for _, path := range []string{"/inbox", "/outside-records/" + id, "/estates/" + r.estates["甲"] + "/works"} {

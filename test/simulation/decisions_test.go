@@ -3,6 +3,7 @@ package simulation
 import (
 	"maps"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -198,7 +199,22 @@ func (w *world) startWork() bool {
 	return true
 }
 
+func (w *world) findEligible(e *estate) {
+	var found []object
+	for answer, aspects := range map[string]string{
+		"yes": "poor_conditions facilities_missing worn management_missing strong_complaints",
+		"no":  "shanty_town rebuilding self_built urban_village",
+	} {
+		for aspect := range strings.FieldsSeq(aspects) {
+			found = append(found, object{"aspect": aspect, "answer": answer, "words": "入户排查"})
+		}
+	}
+	w.must(w.street, "PATCH /staff/estates/"+e.id, object{"built_year": 1995, "reason": "档案"})
+	w.must(w.street, "PUT /staff/estates/"+e.id+"/findings", object{"findings": found})
+}
+
 func (w *world) startProject(e *estate) {
+	e.isSurveyed = false
 	e.project = "/staff/projects/" + w.must(w.street, "POST /staff/projects", object{"estate_id": e.id,
 		"batch_year": w.app.Now().Year(), "dates": object{"started": object{"actual": w.today()}}}).text("id")
 	e.work = append(e.work, e.project)

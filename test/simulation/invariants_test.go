@@ -175,6 +175,25 @@ func (w *world) checkGates(e *estate) {
 	} {
 		w.require((missing[gate] == "") == isOpen, "gate %s of %s: want open %t, lacks %q", gate, e.id, isOpen, missing[gate])
 	}
+	w.checkSteps(e)
+}
+
+// checkSteps: while the residents are willing, any act on the project completes its survey step, which then stays
+// complete. No other step's conditions are ever met here.
+func (w *world) checkSteps(e *estate) {
+	if e.hasDecided("willingness") && !e.isSurveyed {
+		w.must(w.clerk(e), "PUT "+e.project+"/dates", object{"dates": object{}})
+		e.isSurveyed = true
+	}
+	wasEverWilling := slices.ContainsFunc(e.votes, func(v *vote) bool { return v.kind == "willingness" && v.hasPassed() })
+	p := w.get(w.street, e.project)
+	for _, step := range p.list("steps") {
+		isDone := step.text("status") == "done"
+		isSurvey := step.text("step") == "survey"
+		w.require(!isDone || isSurvey && wasEverWilling && step.object["automatic"] == true, "completed: %s", step)
+		w.require(isDone || !isSurvey || !e.isSurveyed, "not completed: %s", step)
+	}
+	w.require(p.child("way").child("next").text("code") != "complete_step", "a click only confirms: %s", p)
 }
 
 // checkAccess: work is opened by its own community and not by the other.

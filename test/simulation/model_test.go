@@ -23,15 +23,16 @@ type person struct {
 }
 
 type estate struct {
-	id, name  string
-	community int // 0 or 1
-	retired   bool
-	stairs    []*stairwell
-	votes     []*vote // in the order of publication
-	project   string
-	lists     [][]byte // owners' lists of earlier days
-	work      []string // paths that only its community may open
-	oddities  []*oddity
+	id, name   string
+	community  int // 0 or 1
+	retired    bool
+	stairs     []*stairwell
+	votes      []*vote // in the order of publication
+	project    string
+	isSurveyed bool     // the project's first step is known to be complete
+	lists      [][]byte // owners' lists of earlier days
+	work       []string // paths that only its community may open
+	oddities   []*oddity
 }
 
 // stairwell is the only one of its building.

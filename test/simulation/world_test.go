@@ -74,6 +74,7 @@ func newWorld(t *rapid.T, test *testing.T, db *store.DB, c *coverage) *world {
 		w.communities[community] = w.get(w.street, "/staff/estates?q="+e.name).list("items")[0].text("area")
 		w.clerks[community] = app.Staff("community", w.communities[community])
 		w.estates = append(w.estates, e)
+		w.findEligible(e)
 		w.startProject(e)
 		w.planLift(e.stairs[0])
 		w.newPot("estate", e.id, e)

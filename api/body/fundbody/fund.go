@@ -212,11 +212,13 @@ type OverviewBody struct {
 	Uses      []Use             `json:"uses,omitempty" doc:"for residents: the expenses totalled by reason, limited to the 200 largest totals"`
 	Published *PublishedLedger  `json:"published,omitempty" doc:"for residents: the notice in which the ledger was last published"`
 
-	Planned        []PlannedSumBody `json:"planned,omitempty" doc:"for residents of an estate: the sums that its published schemes plan for, the largest first; most of them never enter this ledger"`
+	Planned        []PlannedSumBody `json:"planned,omitempty" doc:"for residents of an estate: the sums that its projects plan for, or its published schemes until a project has money, the largest first; most of them never enter this ledger"`
+	PlannedTotal   quantity.Fen     `json:"planned_total_fen,omitempty" doc:"with planned: the total investment; omitted if nobody has entered it"`
+	PlannedNote    string           `json:"planned_note,omitempty" doc:"what planned_total_fen leaves out"`
 	AwaitsExpenses bool             `json:"awaits_expenses,omitempty" doc:"for residents of an estate: true if its works are finished, and the office has yet to record where some of the residents' money went"`
 }
 
-// PlannedSumBody is the money that a renewal scheme plans from one source.
+// PlannedSumBody is the money that is planned from one source.
 type PlannedSumBody struct {
 	Source model.Source `json:"source" enum:"@source"`
 	Amount quantity.Fen `json:"amount_fen"`

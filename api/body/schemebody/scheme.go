@@ -15,6 +15,7 @@ import (
 	"gongdi/model/quantity"
 	"gongdi/model/rule/opinion"
 	"gongdi/model/rule/scheme"
+	"gongdi/service/projects"
 	"gongdi/service/schemes"
 	"gongdi/service/voting"
 )
@@ -94,6 +95,8 @@ type SchemeBody struct {
 
 	ResidentsPart *SchemeResidentsPart `json:"residents_part,omitempty" doc:"the part of the cost that the homes pay; omitted if they pay nothing"`
 
+	Difference string `json:"project_difference,omitempty" doc:"for the approved version: how the project's money now differs from what was voted on, as Chinese text"`
+
 	Warnings []SchemeWarningBody `json:"warnings" doc:"warnings about this version; they block no action"`
 
 	Publicity *SchemePublicityBody `json:"publicity,omitempty" doc:"the publicity period (公示) of this version; returned when staff read one scheme"`
@@ -138,7 +141,8 @@ type SchemeOpenBody struct {
 
 // SchemeOf returns the response for a version of a renewal scheme, with the result of the owners' vote, the approved
 // version and any warning. The argument latest is the number of the newest version that the caller may see.
-func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, latest int) (*api.Body[SchemeBody], error) {
+func SchemeOf(ctx context.Context, s *schemes.Service, ledger *projects.Service, v *schemes.Version,
+	latest int) (*api.Body[SchemeBody], error) {
 	b := newSchemeBody(v, latest)
 	var err error
 	if b.Approved, err = s.ApprovedVersion(ctx, &v.Scheme); err != nil {
@@ -149,6 +153,11 @@ func SchemeOf(ctx context.Context, s *schemes.Service, v *schemes.Version, lates
 	}
 	if b.Suspended, err = s.IsSuspended(ctx, v, b.Verdict); err != nil {
 		return nil, err
+	}
+	if b.Approved == b.Version {
+		if b.Difference, err = ledger.DescribeDifference(ctx, b.EstateID); err != nil {
+			return nil, err
+		}
 	}
 	warning, err := s.WarningOn(ctx, v)
 	if warning != nil {

@@ -22,7 +22,8 @@ import (
 
 func (h *handlers) registerProjects(a *api.API) {
 	api.Handle(a, staff.CreateRoute("/projects", projectTag,
-		"create a project for an estate; works and money default to those of the approved schemes", model.EditProjects),
+		"create a project for an estate, or fill in the one that was opened automatically; "+
+			"works and money default to those of the approved schemes", model.EditProjects),
 		h.createProject)
 	api.Handle(a, staff.GetRoute("/projects", projectTag,
 		"the project ledger of one's area; a department gets its own projects", model.ReadProjects), h.listProjects)
@@ -270,7 +271,7 @@ type projectBody struct {
 	UpdatedAt     time.Time                             `json:"updated_at"`
 	Steps         []stepBody                            `json:"steps,omitempty" doc:"the project's steps; only in responses with a single project"`
 	Consents      *consentsBody                         `json:"consents,omitempty" doc:"the residents' willingness to renew and their consent to the scheme; only in responses with a single project"`
-	Allowed       []string                              `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
+	Allowed       []string                              `json:"allowed,omitempty" enum:"edit,withdraw,set_dates,report,add_paper,accept,print_acceptance,print_handover,complete,pass,correct_finished,stop,send_back" doc:"the actions that the caller may take on the project now; complete and pass refer to the current step. Only in responses with a single project"`
 
 	Zone         string       `json:"zone,omitempty" doc:"the name of the project's zone (片区)"`
 	ZoneProjects int          `json:"zone_projects,omitempty" doc:"the number of projects in the zone, including this one"`
@@ -280,7 +281,7 @@ type projectBody struct {
 	Stage      project.Stage        `json:"stage,omitempty" enum:"@estate_stage" doc:"the project's stage; returned when one project is read, or in a list with with_stage"`
 	Delays     []project.Gap        `json:"delays,omitempty" doc:"the delays in the project's works; returned together with stage"`
 	Way        *projectWay          `json:"way,omitempty" doc:"the project's progress (进展): its stage, its next step and what it still lacks; returned when one project is read"`
-	Completion *projects.Completion `json:"completion,omitempty" doc:"the step that the caller is prompted to complete; returned when one project is read"`
+	Completion *projects.Completion `json:"completion,omitempty" doc:"the step that only the street can complete, such as the handover, if the caller may do so. Earlier steps that are still open are completed with it; returned when one project is read"`
 }
 
 type moneyGroupBody struct {

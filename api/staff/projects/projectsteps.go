@@ -18,6 +18,8 @@ type stepBody struct {
 	DoneAt     *time.Time        `json:"done_at,omitempty"`
 	DoneBy     string            `json:"done_by,omitempty"`
 	Staff      *api.StaffName    `json:"staff,omitempty" doc:"the member of staff who completed the step"`
+	Automatic  bool              `json:"automatic,omitempty" doc:"true if another act of that member of staff completed the step, such as recording the start of works"`
+	SentBack   *sentBackBody     `json:"sent_back,omitempty" doc:"set from the day the step was sent back (退回) until the street confirms it"`
 	PassReason string            `json:"pass_reason,omitempty" doc:"the reason why the county waived (放行) the step's conditions"`
 	Lacked     []project.Gap     `json:"lacked,omitempty" doc:"the conditions that were unmet when the county waived them"`
 	Missing    []project.Gap     `json:"missing" doc:"the step's conditions that are unmet now"`
@@ -25,14 +27,24 @@ type stepBody struct {
 	Links      map[string]string `json:"links" doc:"for each gap's code, the path of the console page on which that gap is resolved"`
 }
 
+type sentBackBody struct {
+	Reason string        `json:"reason"`
+	Staff  api.StaffName `json:"staff"`
+	At     time.Time     `json:"at"`
+}
+
 func stepOf(stage projects.StepStatus, at string) stepBody {
 	b := stepBody{Step: stage.Step, Name: project.StepNames[stage.Step], Status: "waiting",
 		Missing: stage.Missing, Optional: stage.Optional, Links: stage.Links}
+	if back := stage.SentBack; back != nil && stage.Row == nil {
+		b.SentBack = &sentBackBody{Reason: back.Reason, Staff: api.StaffName{ID: back.StaffID}, At: back.At}
+	}
 	switch {
 	case stage.Row != nil:
 		b.Status, b.DoneAt, b.DoneBy, b.PassReason = "done", &stage.Row.DoneAt, stage.Row.StaffID,
 			stage.Row.PassReason
 		b.Staff = api.StaffOf(b.DoneBy)
+		b.Automatic = stage.Row.IsAutomatic
 		if b.PassReason != "" {
 			b.Lacked = stage.Row.Lacked
 		}

@@ -41,7 +41,7 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 	b.Delays = v.ListDelays(quantity.DateOf(h.Projects.Now()))
 	b.Completion = standing.Completion
 	b.Way = &projectWay{Stage: standing.Stage, Since: standing.Since, Step: standing.Step,
-		StepNames: projects.StepStageNames, Next: next}
+		StepNames: project.StepStageNames, Next: next}
 	for _, lack := range standing.Lacking {
 		if !lack.Optional {
 			b.Way.Lacking = append(b.Way.Lacking, lack.Stage)
@@ -51,17 +51,17 @@ func (h *handlers) addStanding(ctx context.Context, b *projectBody, v *projects.
 }
 
 // newOutsidersStep returns a project's next step (下一步) for staff who may not read the registry of estates, such as
-// county and department staff. If the step links to anything other than a project's page, its description and link are
+// county and department staff. If the step links to anything other than the project, its description and link are
 // left out, because they would reveal the estate's votes and surveys.
 func newOutsidersStep(step *way.Step, caller model.Caller, v *projects.View) api.Maybe[waybody.NextStepBody] {
 	if step == nil {
 		return api.Maybe[waybody.NextStepBody]{}
 	}
-	if !strings.HasPrefix(step.Link, "/projects/") { // Leave out the details, which would reveal votes and surveys.
+	if !strings.HasPrefix(step.Link, project.Link(v.EstateID, v.ID)) {
 		return api.Some(waybody.NextStepBody{Step: way.Step{Code: step.Code, Title: step.Title, Role: step.Role,
 			Waiting: step.Waiting, DueOn: step.DueOn}})
 	}
-	completes := step.Code == "complete_step" && caller.May(model.CompleteSteps)
+	completes := step.Code == project.CodeComplete && caller.May(model.CompleteSteps)
 	isNamed := caller.Role == model.RoleDepartment && len(step.Departments) > 0 && v.HasDepartment(caller.Department)
 	return api.Some(waybody.NextStepBody{Step: *step, Allowed: completes || isNamed})
 }

@@ -74,7 +74,7 @@ func (h *handlers) answerWithScheme(ctx context.Context, v *schemes.Version,
 	if err != nil {
 		return nil, err
 	}
-	return schemebody.SchemeOf(ctx, h.Schemes, v, v.Scheme.Version)
+	return schemebody.SchemeOf(ctx, h.Schemes, h.Projects, v, v.Scheme.Version)
 }
 
 func (h *handlers) createScheme(ctx context.Context, in *struct {

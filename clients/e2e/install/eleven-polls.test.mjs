@@ -159,7 +159,7 @@ test('eleven estates go from asking to posted results in at most 40 clicks, with
     )
   assert.deepEqual(
     (await asClerk('GET', '/board')).items.map(({ bar, next }) => [bar.agree, bar.outcome, next.code]),
-    NAMES.map(() => [2, 'passed', 'open_project']),
+    NAMES.map(() => [2, 'passed', 'fill_findings']),
   )
 })
 

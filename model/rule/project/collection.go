@@ -19,10 +19,9 @@ type Share struct {
 	IsPassedOver bool
 }
 
-// OwesCollection reports whether an approved scheme asks residents to pay a share that published collections (筹资) do
-// not cover yet, and that the office has not deferred. While it is true, the console's forms do not suggest marking the
-// project's design step as complete. Staff are still allowed to do so.
-func (p *Progress) OwesCollection() bool { return p.nextOfShares() != nil }
+// owesCollection reports whether an approved scheme asks residents to pay a share that published collections (筹资) do
+// not cover yet, and that the office has not deferred.
+func (p *Progress) owesCollection() bool { return p.nextOfShares() != nil }
 
 func (p *Progress) nextOfShares() *way.Step {
 	i := slices.IndexFunc(p.Shares, func(s Share) bool { return !s.IsPassedOver })

@@ -30,6 +30,10 @@ var Steps = []Step{Survey, Design, Construction, Acceptance, Evaluation}
 var StepNames = map[Step]string{Survey: "摸底调查", Design: "设计", Construction: "项目建设", Acceptance: "工程验收和移交",
 	Evaluation: "评估完善"}
 
+// StepStageNames maps each project step to the name that the console shows, after the stages that the step ends.
+var StepStageNames = map[Step]string{Survey: "摸底和意愿", Design: "方案和表决", Construction: "施工", Acceptance: "验收",
+	Evaluation: "评估"}
+
 // ConfirmWords maps each project step to the Chinese label for confirming its completion. Most labels use the names of
 // the stages, because the console shows progress in stages.
 var ConfirmWords = map[Step]string{Survey: "确认摸底和意愿", Design: "确认方案", Construction: "确认完工",

@@ -9,9 +9,12 @@ import (
 	"gongdi/model/rule/way"
 )
 
+// CodeComplete is the code of the next step in which the street confirms a project step.
+const CodeComplete = "complete_step"
+
 const (
 	codeAskCounty  = "ask_county"
-	codeComplete   = "complete_step"
+	codeSentBack   = "sent_back"
 	codeStepBefore = "step_before"
 )
 
@@ -22,7 +25,7 @@ func (p *Progress) findNext(stage Stage) *way.Step {
 	case StageSurvey:
 		return p.nextOfGaps(Survey)
 	case StageWillingness:
-		return cmp.Or(p.nextOfWillingness(), p.postWishes(), p.openProject())
+		return cmp.Or(p.nextOfWillingness(), p.postWishes(), p.beginScheme())
 	case StageScheme:
 		if p.Project.ID != "" && !p.Done[Survey] {
 			return p.nextOfGate(Survey)
@@ -51,27 +54,37 @@ func (p *Progress) nextOfGate(step Step) *way.Step {
 		return &way.Step{Code: codeAskCounty, Title: "报请县级决定是否改造", Detail: p.ExplainRuledOut() + "。排查有误的，请更正摸底表。",
 			Role: way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
 	}
-	return cmp.Or(p.nextOfGaps(step), &way.Step{
-		Code: codeComplete, Title: ConfirmWords[step], Detail: "需要的条件已经齐备。", Role: way.Street,
-		TargetID: p.Project.ID, Button: ConfirmWords[step], Link: p.projectLink(codeComplete),
-	})
+	return cmp.Or(p.nextOfGaps(step), p.confirm(step))
 }
 
-// nextOfDesign returns what staff should do next once an estate's renewal scheme has passed, until the project's design
-// step is completed. For example, they may have to create the project (立项) or fill in its works and budget.
+// beginScheme returns the next step of an estate whose residents are willing, and which has no project yet.
+func (p *Progress) beginScheme() *way.Step {
+	if p.isRuledOut() {
+		return p.openProject()
+	}
+	return cmp.Or(p.nextOfGaps(Survey), p.nextOfSchemeVote())
+}
+
+// nextOfDesign returns what staff should do next from the day an estate's scheme has passed until its works start.
 func (p *Progress) nextOfDesign() *way.Step {
 	switch {
 	case p.Project.ID == "":
 		return p.openProject()
-	case p.hasApprovedPlan() && p.Works == 0 && p.Total == 0 && p.BySource == 0:
-		return &way.Step{Code: "fill_ledger", Title: "按方案填写项目台账", Detail: "把业主通过的改造内容、资金和工期填入台账。",
-			Role: way.Community, TargetID: p.Project.ID, Button: "按方案填写台账", Link: p.projectLink("fill_ledger")}
-	case p.OwesCollection():
+	case p.owesCollection():
 		return p.nextOfShares()
 	case !p.Done[Survey]:
 		return p.nextOfGate(Survey)
+	case p.isSentBack(Design):
+		return p.nextOfGate(Design)
 	}
-	return p.nextOfGate(Design)
+	missing := p.ownGaps(Design)
+	if p.hasApprovedPlan() && p.Works == 0 && p.Total == 0 && p.BySource == 0 { // the next act copies the scheme
+		missing = slices.DeleteFunc(missing, func(g Gap) bool { return g.Code == "works" || g.Code == "budget" })
+	}
+	if len(missing) > 0 {
+		return p.stepFor(missing[0])
+	}
+	return p.nextOfGaps(Construction)
 }
 
 func (p *Progress) hasApprovedPlan() bool {
@@ -92,6 +105,9 @@ func (p *Progress) nextOfWorks(gate Step) *way.Step {
 	for before, has := open.Before(); has && !p.Done[before]; before, has = open.Before() {
 		open = before
 	}
+	if p.isSentBack(open) && len(p.ownGaps(open)) == 0 {
+		return p.confirm(open)
+	}
 	if open == Construction && IsHandedOver(p.AcceptedOn, p.HandedOverOn, p.IsRejected) {
 		return cmp.Or(p.nextOfGaps(gate), p.nextOfGate(open))
 	}
@@ -105,7 +121,7 @@ func (p *Progress) nextOfWorks(gate Step) *way.Step {
 		return own
 	}
 	missing := p.ownGaps(open)
-	if len(missing) == 0 {
+	if !slices.ContainsFunc(missing, p.isPastMending) {
 		return p.nextOfGate(open)
 	}
 	return &way.Step{Code: codeStepBefore, Title: "补办手续：" + ConfirmWords[open],
@@ -113,13 +129,25 @@ func (p *Progress) nextOfWorks(gate Step) *way.Step {
 		Role:   way.Street, TargetID: p.Project.ID, Button: "查看项目", Link: p.projectLink("")}
 }
 
+// isPastMending reports whether a gap can no longer be closed by typing once the works have begun, so that it needs an
+// outside record or the county.
+func (p *Progress) isPastMending(g Gap) bool {
+	if g.Code == GapEligibility {
+		return p.isRuledOut()
+	}
+	return slices.Contains([]string{"willingness", "scheme", "publicity"}, g.Code)
+}
+
 func (p *Progress) estateLink(form string) string { return "/estates/" + p.EstateID + "?do=" + form }
+
+// Link returns the console address of a project, which is on its estate's page.
+func Link(estateID, projectID string) string { return "/estates/" + estateID + "?project=" + projectID }
 
 func (p *Progress) projectLink(form string) string {
 	if form == "" {
-		return "/projects/" + p.Project.ID
+		return Link(p.EstateID, p.Project.ID)
 	}
-	return "/projects/" + p.Project.ID + "?do=" + form
+	return Link(p.EstateID, p.Project.ID) + "&do=" + form
 }
 
 func (p *Progress) newEstateStep(code, title, detail, button string) *way.Step {
@@ -297,7 +325,7 @@ func (p *Progress) askOwners() *way.Step {
 // still lacks.
 func (p *Progress) LinkOf(g Gap) string { return p.stepFor(g).Link }
 
-// ledgerSteps holds the prompts for the next step (下一步) that staff carry out on a renewal project's page. It maps the
+// ledgerSteps holds the prompts for the next step (下一步) that staff carry out on a renewal project. It maps the
 // code of a missing item, such as "contractor", to the prompt's title, its button text and the form to open.
 var ledgerSteps = map[string]struct{ title, button, form string }{
 	"works":             {"填写改造内容", "填写台账", "works"},
@@ -310,7 +338,6 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"finished":          {"施工，完工后登记", "登记完工", "finished"},
 	"works_done":        {"上报工程进度", "上传进度", "works_done"},
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
-	codeComplete:        {"", "", codeComplete}, // used only for its link in the list of missing items (还缺)
 	"quantities":        {"登记各项完成量", "登记完成量", "quantities"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
 	"accepted":          {"组织验收", "登记验收", "accepted"},

@@ -88,7 +88,8 @@ type Entry struct {
 	ID                  string
 	OpenedOn, StoppedOn quantity.Date
 	DoneOn              map[Step]quantity.Date
-	LetPass             map[Step]bool // steps whose conditions the county waived (放行)
+	LetPass             map[Step]bool   // steps whose conditions the county waived (放行)
+	SentBack            map[Step]string // the steps that were sent back (退回), with the reasons
 	IsImported          bool
 	IsWorkedOn          bool // a step, report, problem, document or day of work was entered
 
@@ -127,9 +128,11 @@ type Way struct {
 func FindWay(p Progress) Way {
 	var w Way
 	w.Stage, w.Since = p.findStage()
+	p = p.AssumeDue()
 	w.RuledOut = p.ExplainRuledOut()
 	w.Next = p.offerRecord(p.findNext(w.Stage))
-	w.Lacking = slices.Concat(p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage), p.listOptional(w.Stage))
+	w.Lacking = slices.Concat(p.listSentBack(w.Next), p.listLacking(w.Stage, w.Next), p.listUncollected(w.Stage),
+		p.listOptional(w.Stage))
 	w.IsTask = w.Next != nil && !w.Next.Waiting && w.Stage != StageNotStarted && !p.isDormant(w.Stage) &&
 		w.Next.Code != way.CheckRecord && w.Next.Code != way.AnswerRecord && w.Next.Code != way.CountAnswers
 	return w
@@ -273,9 +276,6 @@ func (p *Progress) newLack(gate Step, g Gap, next *way.Step) Lack {
 		g.Message = cmp.Or(p.ExplainRuledOut(), g.Message)
 	}
 	stage := cmp.Or(stageOfGap[g.Code], lastStageOf[gate])
-	if g.Code == codeComplete && gate == Survey { // this needs only the project, and nothing more from the residents
-		stage = StageScheme
-	}
 	return Lack{Code: g.Code, Message: g.Message, Link: step.Link, Stage: stage, Waiting: step.Waiting,
 		Outside: step.Outside}
 }
@@ -288,9 +288,7 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 	}
 	for _, step := range earlier {
 		for _, g := range p.listRemainingGaps(step) {
-			if g.Code != codeComplete || next == nil || next.Code != codeComplete {
-				lacking = append(lacking, p.newLack(step, g, next))
-			}
+			lacking = append(lacking, p.newLack(step, g, next))
 		}
 	}
 	for _, step := range []Step{Survey, Design} { // each of these steps spans two stages
@@ -307,7 +305,7 @@ func (p *Progress) listLacking(stage Stage, next *way.Step) []Lack {
 		lacking = append(lacking, Lack{Code: post.Code, Message: "改造意愿征询的结果尚未公示", Link: post.Link,
 			Stage: StageWillingness})
 	}
-	if p.Project.ID == "" {
+	if p.Project.ID == "" && !p.IsProjectDue() {
 		open := p.openProject()
 		lacking = append(lacking, Lack{Code: open.Code, Message: "尚未立项", Link: open.Link, Stage: StageScheme})
 	}
@@ -327,16 +325,12 @@ func (p *Progress) listOptional(stage Stage) []Lack {
 }
 
 // listRemainingGaps returns what is still missing from an earlier step of a project:
-//   - for an unfinished step, its unmet conditions, or a reminder to confirm the step if all are met;
-//   - for a step completed with a waiver (放行), its unmet conditions;
+//   - for an unfinished step, or one completed with a waiver (放行), its unmet conditions;
 //   - for a step completed normally, nothing, unless the residents' consent to the renewal or its scheme has since
 //     become invalid.
 func (p *Progress) listRemainingGaps(step Step) []Gap {
 	missing := p.ownGaps(step)
-	switch {
-	case !p.Done[step] && len(missing) == 0 && p.Project.ID != "":
-		return []Gap{{Code: codeComplete, Message: "尚未" + ConfirmWords[step]}}
-	case !p.Done[step] || p.Project.LetPass[step]:
+	if !p.Done[step] || p.Project.LetPass[step] {
 		return missing
 	}
 	return slices.DeleteFunc(missing, func(g Gap) bool { return g.Code != "willingness" && g.Code != "scheme" })

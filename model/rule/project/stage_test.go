@@ -84,6 +84,11 @@ func owed(isPassedOver bool) change {
 	return func(p *Progress) { p.Shares = []Share{{SchemeID: "s", Amount: 100, IsPassedOver: isPassedOver}} }
 }
 
+func sentBack(step Step) change {
+	return func(p *Progress) { p.Project.SentBack = map[Step]string{step: "请核对"} }
+}
+
+func troubled(p *Progress)  { p.OpenProblems = 1 }
 func opened(p *Progress)    { p.Project.ID, p.Project.OpenedOn = "p", "2026-03-01" }
 func published(p *Progress) { p.Plan = Plan{ID: "s", PublishedOn: "2026-04-01", IsPublished: true} }
 func filled(p *Progress)    { p.Works, p.Total, p.BySource, p.Named = 1, 100, 100, true }
@@ -105,12 +110,14 @@ func importedOld(p *Progress) {
 	p.StartOn, p.DoneOn, p.AcceptedOn, p.HandedOverOn = "2019-03-01", "2019-09-01", "2019-10-01", "2019-11-01"
 }
 
-func findWayAfter(c change) Way {
+func findWayAfter(c change) Way { return FindWay(newProgress(c)) }
+
+func newProgress(c change) Progress {
 	p := Progress{EstateID: "e",
 		Facts:   Facts{Today: "2026-06-30", Done: map[Step]bool{}, Verdict: Incomplete, Unmanaged: "尚未确定"},
 		Project: Entry{DoneOn: map[Step]quantity.Date{}, LetPass: map[Step]bool{}}}
 	c(&p)
-	return FindWay(p)
+	return p
 }
 
 var (
@@ -158,13 +165,16 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"so does a survey's no", polled(EstateSurvey{IsOver: true}, NotPassed), "willingness ask_willingness task"},
 		{"a community's survey leaves an excluded estate out", all(found(Excluded), polled(EstateSurvey{IsShared: true}, NoVote)),
 			"not_eligible"},
-		{"a survey's yes leads to the project", polled(EstateSurvey{IsOver: true}, Passed), "willingness open_project task"},
-		{"a survey stands after a cancelled vote", all(wish(way.Cancelled, false), polled(EstateSurvey{IsOver: true}, Passed)),
-			"willingness open_project task"},
-		{"a yes leads to the project", willing, "willingness open_project task"},
+		{"a survey's yes leads to the missing findings", polled(EstateSurvey{IsOver: true}, Passed),
+			"willingness fill_findings task"},
+		{"a survey stands after a cancelled vote", all(eligible, wish(way.Cancelled, false),
+			polled(EstateSurvey{IsOver: true}, Passed)), "willingness write_scheme task"},
+		{"a yes leads to the scheme", willing, "willingness write_scheme task"},
+		{"an estate that is ruled out needs a decision", all(willing, found(Excluded)), "willingness open_project task"},
 		{"a project opened first needs its findings", opened, "scheme fill_findings task"},
 		{"and then the willingness", all(opened, eligible), "scheme ask_willingness task"},
-		{"a full gate is completed", all(willing, opened), "scheme complete_step task"},
+		{"a full gate is not confirmed", all(willing, opened), "scheme write_scheme task"},
+		{"unless it was sent back", all(willing, opened, sentBack(Survey)), "scheme complete_step task"},
 		{"the scheme is written", admitted, "scheme write_scheme task"},
 		{"what the county let pass is not next", all(opened, letPass(Survey)), "scheme write_scheme task"},
 		{"a scheme without a project goes on", published, "scheme post_scheme task"},
@@ -181,22 +191,27 @@ func TestAnEstateHasOneStageAndOneNextStep(t *testing.T) {
 		{"a new version is posted", all(posted, decided(way.Failed, true),
 			func(p *Progress) { p.Plan.IsNewerThanVote, p.Plan.ShownUntil = true, "" }), "vote post_scheme task"},
 		{"a passed scheme needs a project", all(published, decided(way.Passed, true)), "vote open_project task"},
-		{"an empty ledger is filled", approved, "vote fill_ledger task"},
+		{"an empty ledger is left to the next act", approved, "vote responsible task"},
 		{"a publicity that was left out is in the way", all(approved, filled, shown("")), "vote post_scheme task"},
-		{"the ledger comes before the residents' part", all(approved, owed(false)), "vote fill_ledger task"},
-		{"which is then collected", all(approved, filled, owed(false)), "vote open_collection task"},
-		{"or passed over", all(approved, filled, owed(true)), "vote complete_step task"},
-		{"the design is completed", all(approved, filled), "vote complete_step task"},
+		{"the residents' part is collected", all(approved, filled, owed(false)), "vote open_collection task"},
+		{"or passed over", all(approved, filled, owed(true)), "vote contractor task"},
+		{"a full design leads to the works", all(approved, filled), "vote contractor task"},
+		{"a design that was sent back holds them up", all(approved, filled, built, sentBack(Design)),
+			"acceptance complete_step task"},
+		{"what a department entered needs no confirmation", all(approved, filled, built), "acceptance accepted task"},
+		{"the handover does", all(approved, filled, built, handedOver), "evaluation complete_step task"},
+		{"a gap that typing closes is the community's", all(approved, filled, built, handedOver, rated,
+			func(p *Progress) { p.Named = false }), "evaluation responsible task"},
 		{"works begin with the gate's first gap", designed, "works contractor task"},
 		{"during the works their end is waited for", all(designed, func(p *Progress) { p.Contractor, p.StartOn = "x", "2026-05-03" }),
 			"works finished"},
-		{"an estate that is handed over is asked first", all(designed, built, handedOver), "evaluation satisfaction task"},
-		{"and its construction is confirmed last", all(designed, built, handedOver, rated), "evaluation complete_step task"},
+		{"an estate that is handed over is asked first", all(designed, built, handedOver, troubled),
+			"evaluation satisfaction task"},
+		{"and its construction is mended last", all(designed, built, handedOver, troubled, rated), "evaluation problems task"},
 		{"an annulment does not undo works", all(designed, decided(way.Annulled, true)), "works contractor task"},
 		{"works that began early need no scheme first", all(opened, func(p *Progress) { p.StartOn = "2026-06-01" }),
 			"works contractor task"},
-		{"finished works are completed", all(designed, built), "acceptance complete_step task"},
-		{"and accepted", finished, "acceptance accepted task"},
+		{"finished works are accepted", finished, "acceptance accepted task"},
 		{"a rejection is no acceptance", all(finished, handedOver,
 			func(p *Progress) { p.Qualified, p.IsRejected = false, true }), "acceptance qualified task"},
 		{"residents rate the works", delivered, "evaluation satisfaction task"},
@@ -241,8 +256,9 @@ func TestWhatEarlierStagesLackIsListed(t *testing.T) {
 		{"a consent that was lost", all(designed, decided(way.Annulled, true)), "vote:scheme works:budget_review works:tender"},
 		{"a result that was not posted", all(admitted, wish(way.Passed, false)), "willingness:post_result"},
 		{"the next step is not also lacking", all(willing, opened), ""},
-		{"a step that was not confirmed is not the residents'", all(willing, opened, published, shown("2026-06-29"),
-			decided(way.Open, false)), "scheme:complete_step"},
+		{"a step that is due", all(willing, opened, published, shown("2026-06-29"), decided(way.Open, false)), ""},
+		{"one that was sent back", all(willing, opened, published, shown("2026-06-29"), decided(way.Open, false),
+			sentBack(Survey)), "willingness:sent_back"},
 		{"a collection that is next", all(approved, filled, owed(false)), ""},
 		{"one that was passed over", all(approved, filled, owed(true)), "vote:open_collection"},
 		{"one that the works overtook", all(designed, owed(false)), "vote:open_collection works:budget_review works:tender"},

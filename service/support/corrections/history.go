@@ -44,9 +44,9 @@ func (s *Service) insertEntry(tx *gorm.DB, k Kind, id string, e *Entry) error {
 func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) ([]Entry, error) {
 	const ofRecord = "(record_id = ? OR parent_id = ?)"
 	if r.OwnHistory {
-		return s.listEntries(ctx, ofRecord+" AND staff_id = ?", r.id, r.id, caller.ID)
+		return s.listEntries(s.DB.Read(ctx), ofRecord+" AND staff_id = ?", r.id, r.id, caller.ID)
 	}
-	entries, err := s.listEntries(ctx, ofRecord, r.id, r.id)
+	entries, err := s.listEntries(s.DB.Read(ctx), ofRecord, r.id, r.id)
 	if err != nil || caller.May(model.RevealPerson) {
 		return entries, err
 	}
@@ -60,13 +60,23 @@ func (s *Service) History(ctx context.Context, caller model.Caller, r *Record) (
 // HistoryIn returns the correction history (更正) of withdrawn and deleted records that belonged directly to an area,
 // such as joint meetings (联席会议). It covers the given area and its sub-areas, latest first.
 func (s *Service) HistoryIn(ctx context.Context, areaCode string) ([]Entry, error) {
-	return s.listEntries(ctx, "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)", access.Area(areaCode))
+	const ofArea = "parent_id BETWEEN ? AND parent_id IN (SELECT code FROM areas)"
+	return s.listEntries(s.DB.Read(ctx), ofArea, access.Area(areaCode))
 }
 
-func (s *Service) listEntries(ctx context.Context, where string, args ...any) ([]Entry, error) {
+// FindLatest returns the latest correction that changed the named field of a record, or nil if there is none.
+func (s *Service) FindLatest(db *gorm.DB, id, field string) (*Entry, error) {
+	entries, err := s.listEntries(db, "record_id = ?", id)
+	if i := slices.IndexFunc(entries, func(e Entry) bool { return e.Has(field) }); i >= 0 {
+		return &entries[i], nil
+	}
+	return nil, err
+}
+
+func (s *Service) listEntries(db *gorm.DB, where string, args ...any) ([]Entry, error) {
 	var rows []model.RecordCorrection
 	query := "SELECT * FROM record_corrections WHERE " + where + " ORDER BY at DESC, id DESC"
-	if err := s.DB.Read(ctx).Raw(query, args...).Scan(&rows).Error; err != nil {
+	if err := db.Raw(query, args...).Scan(&rows).Error; err != nil {
 		return nil, fmt.Errorf("list corrections: %w", err)
 	}
 	entries := make([]Entry, len(rows))

@@ -64,7 +64,7 @@ var (
 		part{table: "motions", key: "estate_id", columns: "id, contest, questions", // what each election was for
 			where: "sealed_at IS NOT NULL AND method IN ('election', 'assembly')"})
 	Project = newKind("project", "id",
-		part{table: "projects", key: "id", locked: true},
+		part{table: "projects", key: "id", locked: true, ignored: []string{"sent_back", "copied_schemes"}},
 		part{table: "project_dates", key: "project_id"},
 		part{table: "project_money", key: "project_id"},
 		part{table: "project_works", key: "project_id"},

@@ -25,6 +25,7 @@ const words = computed(() => ([['改造范围', s.value?.coverage], ['重点', s
         <SchemeActions :scheme="s" @changed="scheme.refresh" />
       </PageHead>
       <p v-if="s.status === 'withdrawn'" class="told">这个方案已经撤回。</p>
+      <p v-if="s.project_difference" class="told">{{ s.project_difference }}本页是表决时的数。</p>
       <p v-for="w in s.warnings" :key="w.code" class="told">{{ w.message }}</p>
       <div class="cols">
         <section class="card">

@@ -39,8 +39,10 @@ const parts = computed(() => {
     { name: '其中居民出的', note: '已经到账的数', sums: funds.gifts_fen ? listHouseholdSums(funds) : [] },
   ].filter((part) => part.sums.length)
   const expenses = { name: '花到哪里去', note: explainExpenses(funds), sums: listExpenses(funds) }
-  const planned = { name: '整个改造的钱', note: '方案里定的数，不是实际花的数', sums: listPlanned(funds) }
-  return [balance, ...lists, ...(funds.in_fen ? [expenses] : []), ...(planned.sums.length ? [planned] : [])]
+  const note = ['计划的数，不是实际花的数', funds.planned_note].filter(Boolean).join('。')
+  const planned = { name: '整个改造的钱', note, sums: listPlanned(funds) }
+  const isPlanned = planned.sums.length || funds.planned_note
+  return [balance, ...lists, ...(funds.in_fen ? [expenses] : []), ...(isPlanned ? [planned] : [])]
 })
 const aloud = computed(() =>
   parts.value.flatMap((part) => [part.name, part.note, ...part.sums.map((sum) => sum.name + yuanAndFen(sum.fen))]),

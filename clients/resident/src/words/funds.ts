@@ -57,8 +57,14 @@ export function explainExpenses(funds: Funds): string {
   return funds.out_fen ? '已经付出去的数' : '社区还没有登记支出'
 }
 
-export const listPlanned = ({ planned = [] }: Funds): Sum[] =>
-  withTotal(planned.map((sum) => ({ name: sourceWords[sum.source], fen: sum.amount_fen })))
+/** listPlanned ends with the plan's own total, if it is known, which the sources need not add up to. */
+export function listPlanned({ planned = [], planned_total_fen: total }: Funds): Sum[] {
+  const sums = planned.map((sum) => ({ name: sourceWords[sum.source], fen: sum.amount_fen }))
+  const gap = (total ?? 0) - addUp(sums)
+  if (!total || (sums.length === 1 && !gap)) return sums
+  const rest = sums.length && gap > 0 ? [{ name: '还没有着落', fen: gap }] : []
+  return [...sums, ...rest, { name: '一共', fen: total, total: true }]
+}
 
 export const listReceipts = (funds: Funds): Sum[] =>
   withTotal(funds.sources.filter((s) => s.in_fen).map((s) => ({ name: sourceWords[s.source], fen: s.in_fen })))

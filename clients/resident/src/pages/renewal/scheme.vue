@@ -45,6 +45,7 @@ onPageLoad((params) => {
     :aloud="[
       data.title,
       ...facts.flatMap((f) => [f.head, f.line]),
+      data.project_difference ?? '',
       ...data.contents.flatMap((c) => [c.name, sayLine(c)]),
     ]"
     :strip="sayStale(failed, at)"
@@ -55,6 +56,10 @@ onPageLoad((params) => {
         <view class="name">{{ fact.head }}</view>
         <view class="value text">{{ fact.line }}</view>
       </template>
+    </view>
+    <view v-if="data.project_difference" class="paper">
+      <view class="sub">钱数后来有变化</view>
+      <view class="small">{{ data.project_difference }}这一页是投票时的数。</view>
     </view>
     <view class="paper">
       <view class="sub">{{ drawings.length ? `图纸，共${drawings.length}张` : '这一版没有图纸' }}</view>

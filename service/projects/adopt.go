@@ -1,0 +1,97 @@
+package projects
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+
+	"gorm.io/gorm"
+
+	"gongdi/model"
+	"gongdi/model/rule/project"
+)
+
+// findAdoptable returns the project that a request to open the entry e means, if another act has already opened it. That
+// is the estate's automatic project, if it is of the same batch or its works have not begun. It returns nil otherwise.
+func (s *Service) findAdoptable(tx *gorm.DB, caller model.Caller, e *Entry) (*View, error) {
+	views, err := s.readProjects(tx, "p.estate_id = ? AND p.origin = ? AND p.stopped_on = ''", e.EstateID,
+		model.ProjectAutomatic)
+	if err != nil || len(views) == 0 || !caller.Covers(views[0].AreaCode) {
+		return nil, err
+	}
+	v := &views[0]
+	hasBegun := v.IsCompleted(project.Design) || v.FindCourse().StartedOn() != ""
+	if hasBegun && v.BatchYear != e.BatchYear {
+		return nil, nil
+	}
+	return s.lockView(tx, v.ID)
+}
+
+// adopt enters what a request to open a project gives into the automatic project v, which then counts as entered.
+func (s *Service) adopt(ctx context.Context, tx *gorm.DB, caller model.Caller, v *View, given *Entry) error {
+	e := copyEntry(&v.Entry)
+	overlayFields(&e.Project, &given.Project)
+	e.Shared = given.Shared
+	if len(given.Works) > 0 {
+		e.Works = given.Works
+	}
+	if !given.ownBudget().isEmpty() {
+		e.Total = given.Total
+		e.Money = given.Money
+	}
+	for m, d := range given.Dates {
+		e.Dates[m] = model.ProjectDate{Planned: cmp.Or(d.Planned, e.Dates[m].Planned),
+			Actual: cmp.Or(d.Actual, e.Dates[m].Actual)}
+	}
+	if err := s.replaceProject(ctx, tx, caller, &v.Project, &e, "change"); err != nil {
+		return err
+	}
+	return updateColumns(tx, &model.Project{ID: v.ID, Origin: model.ProjectEntered}, "origin")
+}
+
+// overlayFields sets the fields of p that are not empty in given, except the money.
+func overlayFields(p, given *model.Project) {
+	p.BatchYear = given.BatchYear
+	p.Number = cmp.Or(given.Number, p.Number)
+	p.Zone = cmp.Or(given.Zone, p.Zone)
+	p.Name = cmp.Or(given.Name, p.Name)
+	p.Address = cmp.Or(given.Address, p.Address)
+	p.BuiltYear = cmp.Or(given.BuiltYear, p.BuiltYear)
+	p.Buildings = cmp.Or(given.Buildings, p.Buildings)
+	p.Units = cmp.Or(given.Units, p.Units)
+	p.Households = cmp.Or(given.Households, p.Households)
+	p.Area = cmp.Or(given.Area, p.Area)
+	p.Longitude = cmp.Or(given.Longitude, p.Longitude)
+	p.Latitude = cmp.Or(given.Latitude, p.Latitude)
+	p.OverrideReason = cmp.Or(given.OverrideReason, p.OverrideReason)
+	p.Nature = cmp.Or(given.Nature, p.Nature)
+	p.OriginalUnit = cmp.Or(given.OriginalUnit, p.OriginalUnit)
+	p.Fund = cmp.Or(given.Fund, p.Fund)
+	p.ManagedBefore = cmp.Or(given.ManagedBefore, p.ManagedBefore)
+	p.ManagedAfter = cmp.Or(given.ManagedAfter, p.ManagedAfter)
+	p.ResponsibleUnit = cmp.Or(given.ResponsibleUnit, p.ResponsibleUnit)
+	p.ResponsiblePerson = cmp.Or(given.ResponsiblePerson, p.ResponsiblePerson)
+	p.Party = cmp.Or(given.Party, p.Party)
+	p.Contractor = cmp.Or(given.Contractor, p.Contractor)
+	p.ContractorPhone = cmp.Or(given.ContractorPhone, p.ContractorPhone)
+	p.Supervisor = cmp.Or(given.Supervisor, p.Supervisor)
+	p.Designer = cmp.Or(given.Designer, p.Designer)
+	p.WorksDone = cmp.Or(given.WorksDone, p.WorksDone)
+	p.Paid = cmp.Or(given.Paid, p.Paid)
+}
+
+// followBatch gives an automatic project that is moved to another batch a number and a name of that year, unless staff
+// have chosen their own. Nobody chose the year in which it was opened.
+func (s *Service) followBatch(tx *gorm.DB, held, row *model.Project) (err error) {
+	if held.Origin != model.ProjectAutomatic || row.BatchYear == held.BatchYear {
+		return nil
+	}
+	if row.Name == held.Name {
+		row.Name = strings.Replace(row.Name, fmt.Sprint(held.BatchYear, nameEnding), fmt.Sprint(row.BatchYear, nameEnding), 1)
+	}
+	if row.Number == held.Number && givenNumber.MatchString(row.Number) {
+		row.Number, err = s.nextNumber(tx, held.AreaCode, row.BatchYear)
+	}
+	return err
+}
