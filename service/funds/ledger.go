@@ -1,6 +1,7 @@
 package funds
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"time"
@@ -24,6 +25,9 @@ type LedgerEntry struct {
 	Contrib   model.Contributor
 	Reversing bool   // its reversal awaits the second check
 	CalledBy  string `gorm:"column:called"` // the contributor's name; stored encrypted
+
+	// Charged is the part of an expense, or of its reversal, that falls on the filter's collection (筹资).
+	Charged quantity.Fen `gorm:"-"`
 }
 
 const (
@@ -33,6 +37,10 @@ const (
 		" AS reversing FROM (SELECT l.voucher_id, l.at, l.kind, l.debit, l.credit "
 	inOrder    = " ORDER BY l.at, l.voucher_id"
 	withPapers = ") l JOIN vouchers v ON v.id = l.voucher_id LEFT JOIN pledges p ON p.id = v.pledge_id"
+
+	ofCollection = ` AND EXISTS (SELECT 1 FROM vouchers w LEFT JOIN pledges g ON g.id = w.pledge_id
+WHERE w.id = l.voucher_id AND (g.collection_id = ? OR EXISTS (SELECT 1 FROM collection_outlays o
+WHERE o.collection_id = ? AND o.voucher_id IN (w.id, w.reverses))))`
 )
 
 // Filter selects ledger entries. An empty field matches all entries.
@@ -41,6 +49,8 @@ type Filter struct {
 	Area     string
 	EstateID string        // includes the estate's lifts
 	Until    quantity.Date // the last day of the vouchers
+
+	CollectionID string // limits the entries, but not the totals, to a collection's payments, refunds and expenses
 }
 
 // applyTo appends the filter's conditions to a query over ledger_lines (alias l), and returns the query and its
@@ -70,6 +80,10 @@ func (f Filter) applyTo(query string) (string, []any) {
 func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]LedgerEntry, int64, error) {
 	db := s.DB.Read(ctx)
 	lines, args := f.applyTo(movements)
+	if f.CollectionID != "" {
+		lines += ofCollection
+		args = append(args, f.CollectionID, f.CollectionID)
+	}
 	var total int64
 	if err := db.Raw("SELECT COUNT(*) "+lines, args...).Scan(&total).Error; err != nil {
 		return nil, 0, fmt.Errorf("count a ledger: %w", err)
@@ -87,7 +101,26 @@ func (s *Service) Ledger(ctx context.Context, f Filter, offset, limit int) ([]Le
 			return nil, 0, fmt.Errorf("read whom was paid: %w", err)
 		}
 	}
-	return rows, total, nil
+	return rows, total, setCharged(db, rows, f.CollectionID)
+}
+
+// setCharged sets the field Charged of the expenses among rows. It does nothing if collectionID is empty.
+func setCharged(db *gorm.DB, rows []LedgerEntry, collectionID string) error {
+	if collectionID == "" {
+		return nil
+	}
+	outlays, err := store.All[model.CollectionOutlay](db, "the outlays of collection "+collectionID,
+		"SELECT * FROM collection_outlays WHERE collection_id = ?", collectionID)
+	charged := map[string]quantity.Fen{}
+	for _, o := range outlays {
+		charged[o.VoucherID] += o.Amount
+	}
+	for i := range rows {
+		if rows[i].Counts == model.Expense {
+			rows[i].Charged = charged[cmp.Or(rows[i].Reverses, rows[i].ID)]
+		}
+	}
+	return err
 }
 
 // Total holds the sums received, refunded and spent for one source, estate, purpose or month. Reversed vouchers are not

@@ -177,7 +177,7 @@ func (s *Service) insertPledge(tx *gorm.DB, p *Purpose, d Draft, by author) (*Pl
 	if err != nil {
 		return nil, err
 	}
-	out := &PledgeView{Pledge: row, Parts: parts, ContributorName: d.Name}
+	out := &PledgeView{Pledge: row, Parts: parts, ContributorName: d.Name, signed: state.binds(&row)}
 	if err := s.checkSourceLimits(tx, out, state, by.relation); err != nil {
 		return nil, err
 	}
@@ -285,18 +285,26 @@ func (s *Service) PledgeOf(ctx context.Context, caller model.Caller, id string) 
 	return p, err
 }
 
-// Withdraw withdraws a pledge (认缴). Money already received for a lift normally becomes refundable, unless it has been
-// spent. It returns ErrSigned for a share of a lift's cost that the home has signed for, and ErrMoneyCameIn for a
-// pledge to an estate's works that still holds money.
+// CheckWithdrawal returns nil if the pledge can be withdrawn. It returns ErrSigned for a share of a lift's cost that
+// the home has signed for, and ErrMoneyCameIn for a pledge to an estate's works that still holds money.
+func (p *PledgeView) CheckWithdrawal() error {
+	switch {
+	case p.Standing.isOver():
+		return ErrPledgeOver
+	case p.signed:
+		return ErrSigned
+	case p.PurposeType == model.ForEstate && p.Standing.Received > p.Standing.Refunded:
+		return ErrMoneyCameIn
+	}
+	return nil
+}
+
+// Withdraw withdraws a pledge (认缴) if CheckWithdrawal allows it. Money already received for a lift normally becomes
+// refundable, unless it has been spent.
 func (s *Service) Withdraw(ctx context.Context, caller model.Caller, of *model.Pledge) (*PledgeView, error) {
-	return s.changePledge(ctx, caller, of, "withdraw", func(p *PledgeView, state *planState) error {
-		switch {
-		case p.Standing.isOver():
-			return ErrPledgeOver
-		case state.binds(&p.Pledge):
-			return ErrSigned
-		case p.PurposeType == model.ForEstate && p.Standing.Received > p.Standing.Refunded:
-			return ErrMoneyCameIn
+	return s.changePledge(ctx, caller, of, "withdraw", func(p *PledgeView) error {
+		if err := p.CheckWithdrawal(); err != nil {
+			return err
 		}
 		p.Stage = model.PledgeWithdrawn
 		p.SaidPaidOn = ""
@@ -311,7 +319,7 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pl
 	if err := CheckYear("body.due_on", dueOn); err != nil {
 		return nil, err
 	}
-	return s.changePledge(ctx, caller, of, "confirm", func(p *PledgeView, _ *planState) error {
+	return s.changePledge(ctx, caller, of, "confirm", func(p *PledgeView) error {
 		switch {
 		case p.Standing.isOver():
 			return ErrPledgeOver
@@ -327,7 +335,7 @@ func (s *Service) Confirm(ctx context.Context, caller model.Caller, of *model.Pl
 // SetFiscalGround stores the policy ground (政策依据) on which the treasury may pay a pledge.
 func (s *Service) SetFiscalGround(ctx context.Context, caller model.Caller, of *model.Pledge,
 	ground model.FiscalGround) (*PledgeView, error) {
-	return s.changePledge(ctx, caller, of, "ground", func(p *PledgeView, _ *planState) error {
+	return s.changePledge(ctx, caller, of, "ground", func(p *PledgeView) error {
 		if p.Standing.Ended {
 			return ErrPledgeOver
 		}
@@ -337,7 +345,7 @@ func (s *Service) SetFiscalGround(ctx context.Context, caller model.Caller, of *
 }
 
 func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *model.Pledge, verb string,
-	change func(*PledgeView, *planState) error) (*PledgeView, error) {
+	change func(*PledgeView) error) (*PledgeView, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*PledgeView, error) {
 		if err := s.LockLedger(tx, model.Purpose{Type: of.PurposeType, ID: of.PurposeID}); err != nil {
 			return nil, err
@@ -346,12 +354,12 @@ func (s *Service) changePledge(ctx context.Context, caller model.Caller, of *mod
 		if err != nil {
 			return nil, err
 		}
-		p, state, err := s.readPledgeState(tx, row)
+		p, _, err := s.readPledgeState(tx, row)
 		if err != nil {
 			return nil, err
 		}
 		stage := p.Stage
-		if err := change(p, state); err != nil {
+		if err := change(p); err != nil {
 			return nil, err
 		}
 		p.UpdatedAt = s.Now()

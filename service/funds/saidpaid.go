@@ -131,7 +131,7 @@ func clearSellersPaidReports(r *endings.Run, pledges []model.Pledge) error {
 			continue
 		}
 		task := fmt.Sprintf("%s在过户前（%s）说已交款，尚未登记到账，请查账", p.Label, p.SaidPaidOn.Words())
-		if err := r.AddTask(task, linkToLedger(p)); err != nil {
+		if err := addPledgeTask(r, p, task); err != nil {
 			return err
 		}
 	}

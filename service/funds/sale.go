@@ -153,13 +153,24 @@ func addPayerCheckTasks(r *endings.Run, d *registry.Departure, why, condition st
 WHERE v.pledge_id = pledges.id AND v.stage IN ('entered', 'booked') AND v.kind <> 'reversal' AND `+condition+")",
 		d.Homes, arg)
 	for _, p := range rows {
-		if err := r.AddTask(p.Label+why+"，请核对凭证，必要时更正交款人", linkToLedger(&p)); err != nil {
+		if err := addPledgeTask(r, &p, p.Label+why+"，请核对凭证，必要时更正交款人"); err != nil {
 			return err
 		}
 	}
 	return err
 }
 
-func linkToLedger(p *model.Pledge) string {
-	return fmt.Sprintf("/funds/%s/%s", p.PurposeType, p.PurposeID)
+// addPledgeTask adds a task that leads to the page on which a pledge's vouchers are handled.
+func addPledgeTask(r *endings.Run, p *model.Pledge, words string) error {
+	switch {
+	case p.CollectionID != "":
+		return r.AddTask(words, "/funds/collections/"+p.CollectionID)
+	case p.PurposeType == model.ForEstate:
+		return r.AddTask(words, "/estates/"+p.EstateID+"?do=entries")
+	}
+	lift, err := purposeOf(r.Tx, liftOf(p.PurposeID))
+	if err != nil {
+		return err
+	}
+	return r.AddTask(words, "/lifts/"+lift.UnitID+"?plan="+lift.ID+"&do=entries")
 }

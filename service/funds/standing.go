@@ -417,7 +417,28 @@ const pledgesTo = "FROM pledges p WHERE p.purpose_type = ? AND p.purpose_id = ?"
 
 // PledgesTo returns one page of the pledges to a lift or estate, oldest first, and their total number.
 func (s *Service) PledgesTo(ctx context.Context, of model.Purpose, offset, limit int) ([]PledgeView, int64, error) {
-	return s.listPledges(ctx, pledgesTo, []any{of.Type, of.ID}, offset, limit)
+	return s.FindPledges(ctx, of, PledgeFilter{}, offset, limit)
+}
+
+// PledgeFilter selects among the pledges to a lift or estate. Its zero value matches all of them.
+type PledgeFilter struct {
+	PropertyID         string `query:"property_id" maxLength:"64" doc:"lists only the pledges of this home; ignored with q or offers"`
+	WithoutCollections bool   `query:"without_collections" doc:"leaves out the homes' promises and payments to collections (筹资); ignored with q"`
+}
+
+// FindPledges is PledgesTo with a filter.
+func (s *Service) FindPledges(ctx context.Context, of model.Purpose, f PledgeFilter,
+	offset, limit int) ([]PledgeView, int64, error) {
+	from := pledgesTo
+	args := []any{of.Type, of.ID}
+	if f.PropertyID != "" {
+		from += " AND p.property_id = ?"
+		args = append(args, f.PropertyID)
+	}
+	if f.WithoutCollections {
+		from += " AND +p.collection_id = ''" // The unary plus keeps SQLite from reading the pledges of all estates.
+	}
+	return s.listPledges(ctx, from, args, offset, limit)
 }
 
 // PledgesOfHome returns one page of a home's pledges, oldest first, and their total number.

@@ -52,7 +52,7 @@ func (s *Service) StrikePledge(r *endings.Run, pledgeID string) error {
 	if err != nil || p.Standing.Received == p.Standing.Refunded {
 		return err
 	}
-	return r.AddTask(row.Label+"作废的出资已有款项到账，请核实交款人后退还", linkToLedger(row))
+	return addPledgeTask(r, row, row.Label+"作废的出资已有款项到账，请核实交款人后退还")
 }
 
 // StrikeTopUp revokes a home's agreement to pay extra for a lift (补交), after that agreement was ruled invalid (作废). It

@@ -139,7 +139,8 @@ func (s *Service) addStopTasks(r *endings.Run) error {
 	}
 	r.Describe("小区的认缴、到账资金、表决和公告不随项目变动")
 	if t := v.Takings[model.FromResidents]; t.Unrefunded() > 0 {
-		return r.AddTask("小区居民出资"+collect.Dues{Takings: t}.DescribeReceived()+"，请核对是否需要退还", "/funds")
+		return r.AddTask("小区居民出资"+collect.Dues{Takings: t}.DescribeReceived()+"，请核对是否需要退还",
+			"/estates/"+v.EstateID+"?do=entries")
 	}
 	return nil
 }

@@ -55,6 +55,8 @@ type PledgeBody struct {
 type StaffPledgeBody struct {
 	PledgeFacts
 	Payer *funds.PayerNames `json:"payer,omitempty" doc:"the people of the home who owe the pledge and receive its refunds"`
+
+	MayWithdraw bool `json:"may_withdraw,omitempty" doc:"true if the pledge can be withdrawn now"`
 }
 
 // PledgeFacts is the status and payment totals of a pledge, which residents and staff both see.
@@ -140,7 +142,7 @@ func Pledge(p funds.PledgeView) PledgeBody {
 
 // StaffPledge converts a pledge to its response body for staff.
 func StaffPledge(p funds.PledgeView) StaffPledgeBody {
-	return StaffPledgeBody{PledgeFacts: newPledgeFacts(p), Payer: p.Holder}
+	return StaffPledgeBody{PledgeFacts: newPledgeFacts(p), Payer: p.Holder, MayWithdraw: p.CheckWithdrawal() == nil}
 }
 
 func newPledgeFacts(p funds.PledgeView) PledgeFacts {

@@ -117,6 +117,7 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	api.Page
 	LedgerQuery
 	staff.DoorQuery
+	funds.PledgeFilter
 	Offers bool `query:"offers" doc:"lists only households' offers (自愿出资出力) to estates, without withdrawn offers; purpose_type and purpose_id are then optional"`
 }) (*api.Body[api.List[listedPledge]], error) {
 	if in.Offers {
@@ -132,7 +133,7 @@ func (h *handlers) listPledges(ctx context.Context, in *struct {
 	if in.Door() != "" {
 		return h.listPledgesAtDoor(ctx, p, in.Door(), in.Page)
 	}
-	return answerWithPledges(h.Funds.PledgesTo(ctx, p.Purpose, in.Offset(), in.PageSize))
+	return answerWithPledges(h.Funds.FindPledges(ctx, p.Purpose, in.PledgeFilter, in.Offset(), in.PageSize))
 }
 
 func (h *handlers) showPledge(ctx context.Context, pledge *model.Pledge,

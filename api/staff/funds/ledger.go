@@ -7,6 +7,7 @@ import (
 	"gongdi/api"
 	"gongdi/api/body/fundbody"
 	"gongdi/api/staff"
+	"gongdi/internal/fault"
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/funds"
@@ -234,6 +235,8 @@ type ledgerItem struct {
 	CheckedBy   string             `json:"checked_by"`
 	Enterer     api.StaffName      `json:"entered_staff"`
 	Checker     api.StaffName      `json:"checked_staff"`
+
+	Charged quantity.Fen `json:"charged_fen,omitempty" doc:"with collection_id: the part of an expense, or of its reversal, that falls on that collection"`
 }
 
 func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
@@ -243,7 +246,7 @@ func ledgerItemOf(b funds.LedgerEntry) ledgerItem {
 		Note: b.Note, Payee: b.Payee, PledgeID: b.PledgeID, Contributor: b.Contrib, Name: b.CalledBy,
 		PropertyID: b.PropertyID, Label: b.Label, MotionID: b.MotionID,
 		Ground: b.Ground, Reverses: b.Reverses, Reversed: b.Stage == model.VoucherReversed, EnteredBy: b.EnteredBy,
-		CheckedBy: b.CheckedBy, Reversing: b.Reversing,
+		CheckedBy: b.CheckedBy, Reversing: b.Reversing, Charged: b.Charged,
 		Enterer: api.StaffName{ID: b.EnteredBy}, Checker: api.StaffName{ID: b.CheckedBy},
 	}
 }
@@ -270,12 +273,14 @@ func (h *handlers) findLedger(ctx context.Context, q LedgerQuery) (*funds.Purpos
 func (h *handlers) showLedger(ctx context.Context, in *struct {
 	api.Page
 	LedgerQuery
+	CollectionID string `query:"collection_id" maxLength:"64" doc:"lists only the payments, refunds and expenses of this collection (筹资); the sums remain those of the whole ledger"`
 }) (*api.Body[ledgerBody], error) {
 	p, err := h.findLedger(ctx, in.LedgerQuery)
 	if err != nil {
 		return nil, err
 	}
 	f := in.toFilter(ctx)
+	f.CollectionID = in.CollectionID
 	rows, total, err := h.Funds.Ledger(ctx, f, in.Offset(), in.PageSize)
 	if err != nil {
 		return nil, err
@@ -315,11 +320,20 @@ type totalBody struct {
 func (h *handlers) ledgerTotals(ctx context.Context, in *struct {
 	LedgerQuery
 	By funds.GroupBy `query:"by" default:"source" enum:"@ledger_by"`
+
+	WithActive bool `query:"with_active" doc:"with by=purpose and no other parameter: also lists, with sums of 0, the estates and lift plans that have a waiting voucher, a valid pledge, a collection that has not ended or an agreement in force"`
 }) (*api.Body[api.List[totalBody]], error) {
 	if _, err := h.findLedger(ctx, in.LedgerQuery); err != nil {
 		return nil, err
 	}
+	isWholeArea := in.By == funds.ByPurpose && in.LedgerQuery == LedgerQuery{}
+	if in.WithActive && !isWholeArea {
+		return nil, fault.InvalidField("query.with_active", "只能用于按用途汇总全部台账")
+	}
 	rows, err := h.Funds.Totals(ctx, in.toFilter(ctx), in.By)
+	if err == nil && in.WithActive {
+		rows, err = h.Funds.AddActiveLedgers(ctx, api.Caller(ctx).AreaCode, rows)
+	}
 	return api.ConvertAll(rows, err, func(t funds.Total) totalBody {
 		return totalBody{Key: t.Key, In: t.In, Refunded: t.Refunded, Out: t.Out,
 			Balance: t.Balance()}

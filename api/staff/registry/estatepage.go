@@ -13,6 +13,7 @@ import (
 	"gongdi/model"
 	"gongdi/model/quantity"
 	"gongdi/service/complaints"
+	"gongdi/service/funds"
 	"gongdi/service/registry"
 	"gongdi/service/reporting"
 )
@@ -28,6 +29,7 @@ type estatePage struct {
 	Cases          []casebody.CaseBody             `json:"cases" doc:"the estate's open cases; at most 200"`
 	Way            estateWay                       `json:"way"`
 	OutsideRecords []outsidebody.OutsideRecordBody `json:"outside_records,omitempty"`
+	LedgerCounts   funds.LedgerCounts              `json:"ledger_counts"`
 	reporting.EstateRecords
 	reporting.EstateMoney
 }
@@ -67,6 +69,9 @@ func (h *handlers) showEstatePage(ctx context.Context, in *api.IDPath) (*api.Bod
 		return nil, err
 	}
 	if body.EstateMoney, err = h.Reporting.ReadEstateMoney(ctx, in.ID); err != nil {
+		return nil, err
+	}
+	if body.LedgerCounts, err = h.Funds.CountLedger(ctx, in.ID); err != nil {
 		return nil, err
 	}
 	records, err := h.Reporting.ListOutsideRecords(ctx, in.ID)

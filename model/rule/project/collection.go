@@ -37,7 +37,7 @@ func (s Share) describe() string {
 
 func (p *Progress) openCollection(s Share) *way.Step {
 	step := &way.Step{Code: CodeOpenCollection, Title: "筹集居民出资", Detail: s.describe() + "。", Role: way.Community,
-		TargetID: s.SchemeID, Button: "发起筹资", Link: "/funds/estate/" + p.EstateID + "?do=new_collection&scheme=" + s.SchemeID}
+		TargetID: s.SchemeID, Button: "发起筹资", Link: "/estates/" + p.EstateID + "?do=new_collection&scheme=" + s.SchemeID}
 	if s.DraftID != "" {
 		step.Button = "打开筹资草稿"
 		step.Link = "/funds/collections/" + s.DraftID
