@@ -32,7 +32,7 @@ test('a stage filters the board, and a figure leads to its vote, ledger or cases
   await page.locator('tbody tr').nth(building.length).waitFor({ state: 'detached' })
   const paying = building.find((row) => row.paid_bp)
   await rowOf(page, paying).locator('.paid a').click()
-  await page.waitForURL('**/#/funds/estate/' + paying.estate_id)
+  await page.waitForURL('**/#/estates/' + paying.estate_id)
   await page.goBack()
   await page.getByRole('button', { name: '施工', pressed: true }).waitFor()
   await download(page, '打印进展表')

@@ -36,3 +36,16 @@ export async function bookOnly(page, ...references) {
   await page.getByRole('button', { name: BOOK }).click()
   for (const box of boxes) await box.waitFor({ state: 'detached' })
 }
+
+/** Returns the card 资金 of an estate's page. */
+export const findMoneyCard = (page) => page.getByRole('region', { name: '资金', exact: true })
+
+/** Opens 登记收支 or 更多 in that card. */
+export const openMoneyMenu = (page, menu) =>
+  findMoneyCard(page).getByRole('button', { name: menu, exact: true }).click()
+
+/** Presses the entry of that name under one of the card's menus. */
+export async function chooseForMoney(page, menu, name) {
+  await openMoneyMenu(page, menu)
+  await findMoneyCard(page).locator('.entries.open').getByText(name, { exact: true }).click()
+}

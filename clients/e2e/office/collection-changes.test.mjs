@@ -124,8 +124,8 @@ test('a stop, a corrected area and a claim reach the clerk and the owner', async
   assert.doesNotMatch(slips, /1单元101/)
 
   await page.getByRole('link', { name: '看收支', exact: true }).click()
+  await page.getByRole('link', { name: '登记支出' }).click()
   await page.getByText('待退 200.00 元').waitFor()
-  await click('登记支出')
   await fill(dialog, { 金额: '750', 收款方: '测试公司', 发票: '发票1', 支出用途: '勘察' })
   await dialog.getByRole('button', { name: '登记', exact: true }).click()
   await dialog.getByText('会占用应退给出资人的 150.00 元').waitFor()

@@ -4,7 +4,7 @@ import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { takeCash } from './cash.mjs'
 import { deskOf } from './desk.mjs'
-import { openMenu } from './menus.mjs'
+import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate } from './tasks.mjs'
 
@@ -15,7 +15,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   const estate = await makeEstate(token, '筹资')
   const openid = makePerson()
   await bind(openid, estate.homes[0].id)
-  const { page, dialog, click, send } = await at('street', '/funds/estate/' + estate.id)
+  const { page, dialog, click, send } = await at('street', '/estates/' + estate.id)
   async function submit(button, values, deed) {
     await click(button)
     await fill(dialog, values)
@@ -27,7 +27,7 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
     await page.reload()
   }
 
-  await click('发起筹资')
+  await choose(page, '新建', '筹资')
   await fill(dialog, { 筹资事项: '屋面防水', 筹资方式: '按面积单价' })
   await fill(dialog, { 每平方米金额: '20', 交款期限: '2099-01-31', 目标出资率: '70' })
   await inspect(page, 'collection-form')
@@ -62,10 +62,13 @@ test('an estate collects 20 yuan per m², and gives back what is left', async (t
   await resident.sees('不到一成')
 
   await page.getByRole('link', { name: '看收支', exact: true }).click()
-  await page.getByRole('heading', { name: '居民筹资' }).waitFor()
+  await page.getByRole('link', { name: '登记支出' }).click()
   const bill = { 金额: '250', 收款方: '测试公司', 发票: '发票1', 支出用途: '勘察', 从哪笔钱支出: '屋面防水' }
-  await submit('登记支出', bill, '登记')
+  await dialog.waitFor()
+  await fill(dialog, bill)
+  await send('登记')
   await book()
+  await click('看收支')
   await page.getByText('交齐 0 / 11 户').waitFor()
   await inspect(page, 'collection-ledger')
   await page.getByRole('link', { name: '屋面防水' }).first().click()

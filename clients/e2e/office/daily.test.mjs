@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { BASE, open } from '../browser.mjs'
 import { dayAhead } from '../dates.mjs'
-import { bookOnly } from './cash.mjs'
+import { bookOnly, chooseForMoney } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose, openMenu } from './menus.mjs'
 
@@ -13,8 +13,8 @@ const at = deskOf('street', 'community', 'admin')
 
 test('money that one person enters is booked by another', async () => {
   const community = await at('community', '/funds')
-  await community.page.getByRole('link', { name: '临江花园改造' }).click()
-  await community.click('登记认缴')
+  await community.page.getByLabel('给其他小区登记收支').selectOption('临江花园改造')
+  await chooseForMoney(community.page, '登记收支', '登记认缴')
   await community.dialog.getByLabel('门牌', { exact: true }).fill('1栋1单元202')
   await community.dialog.getByLabel('金额').fill('2,000')
   await community.dialog.getByRole('option', { name: '临江花园 1栋1单元202' }).waitFor({ state: 'attached' })
@@ -36,6 +36,7 @@ test('money that one person enters is booked by another', async () => {
   await street.send('退回')
   await wrong.waitFor({ state: 'detached' })
   await community.page.reload()
+  await community.click('看收支')
   await community.page.getByRole('row', { name: /测试-1000/ }).getByText('1,000.50').waitFor()
 })
 
@@ -122,9 +123,10 @@ test('a new variant of a lift shows what each home pays before it is kept', asyn
 })
 
 test('into which account households pay, one person says and another confirms', async () => {
-  const { page, dialog, click, send } = await at('street', '/funds')
-  await page.getByRole('link', { name: '临江花园改造' }).click()
-  await click('收款账户')
+  const { page, dialog, send } = await at('street', '/estates')
+  await page.getByRole('link', { name: '临江花园', exact: true }).click()
+  await choose(page, '新建', '收支')
+  await chooseForMoney(page, '更多', '收款账户')
   await dialog.getByLabel('户名').fill('1栋1单元共管户')
   await dialog.getByLabel('开户行').fill('某某银行金沙支行')
   await dialog.getByLabel('账号').fill('6200 0000 0000 0001')
@@ -135,6 +137,7 @@ test('into which account households pay, one person says and another confirms', 
   await community.click(/^账户无误，通知住户/)
   await community.page.getByText('收款账户已复核').waitFor()
   await page.reload()
+  await choose(page, '新建', '收支')
   await page.getByText('交到 1栋1单元共管户，某某银行金沙支行').waitFor()
 })
 

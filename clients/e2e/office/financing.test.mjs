@@ -95,7 +95,7 @@ test('owners read their share, vote, and are asked for that share', async (t) =>
   await resident.tap('交给社区')
   await resident.sees('您的意见，社区收到了')
 
-  await at('street', `/funds/estate/${estate.id}?do=new_collection&scheme=${scheme}`)
+  await at('street', `/estates/${estate.id}?do=new_collection&scheme=${scheme}`)
   await dialog.getByText('共 12 户').waitFor()
   await inspect(page, 'financing-collection')
   await send('发布筹资')

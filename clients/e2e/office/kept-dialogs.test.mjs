@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { pressCaseButton } from '../county/steps.mjs'
 import { thisYear } from '../dates.mjs'
+import { chooseForMoney } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { choose } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
@@ -38,6 +39,7 @@ const readFields = (dialog) =>
     .locator(FIELDS)
     .evaluateAll((all) => all.map((e) => `${e.labels[0]?.firstChild.textContent.trim()}=${e.value}`))
 
+const ledger = '/funds/estate/' + estate.id
 for (const [path, button, personal] of [
   ['/assessments/meetings', '登记联席会议', /参加的单位/],
   ['/assessments/visits', '登记督查'],
@@ -47,13 +49,17 @@ for (const [path, button, personal] of [
   [complaint, '登记一次调解', /参加人/],
   [complaint, /^更正：/, /姓名|电话/],
   ['/estates/' + estate.id, '登记管理方式', /名称|主任|委员|成员/],
-  ['/funds/estate/' + estate.id, '登记认缴'],
-  ['/funds/estate/' + estate.id, '登记支出', /收款/],
+  [ledger, '登记认缴'],
+  [ledger, '登记支出', /收款/],
   ['/funds', '发起筹资'],
 ]) {
   test(`${button} outlasts F5`, async () => {
     const { page, dialog, click } = await at('street', path)
-    function openForm() {
+    async function openForm() {
+      if (path === ledger) {
+        await choose(page, '新建', '收支')
+        return chooseForMoney(page, '登记收支', button)
+      }
       if (path === complaint && button instanceof RegExp) return pressCaseButton(page, '更正')
       return ['修改台账', '登记管理方式'].includes(button) ? choose(page, '更多', button) : click(button)
     }

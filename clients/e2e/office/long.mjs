@@ -38,6 +38,6 @@ export async function makeLongest(token) {
   await make('/meetings', { kind: 'council', title: long(100), place: long(100), audience, from: inDays(1), until: inDays(1.1) })
   return [
     `/motions/${motion}`, `/notices/${notice}`, `/surveys/${survey}`, `/surveys/${survey}/doors`, `/complaints/${report}`, `/schemes/${scheme}`, `/schemes/${scheme}/draft`,
-    `/projects/${project}`, `/lifts/${unit.id}`, `/funds/estate/${id}`, `/estates/${id}`, `/homes?estate=${id}`, `/homes/${home.id}`,
+    `/projects/${project}`, `/lifts/${unit.id}`, `/estates/${id}`, `/homes?estate=${id}`, `/homes/${home.id}`,
   ]
 }

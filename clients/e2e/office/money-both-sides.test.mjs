@@ -5,9 +5,9 @@ import { BASE } from '../browser.mjs'
 import { openOwner } from '../install/owner.mjs'
 import { asClerk, dayAhead, residentOf } from '../phone/renewal-world.mjs'
 import { ask, office } from '../phone/world.mjs'
-import { BOOK, findEntry, takeCash, typeDoor } from './cash.mjs'
+import { BOOK, findEntry, findMoneyCard, takeCash, typeDoor } from './cash.mjs'
 import { deskOf } from './desk.mjs'
-import { fill, inspect } from './tasks.mjs'
+import { download, fill, inspect } from './tasks.mjs'
 
 const MOST_CLICKS = 8
 const ACCOUNT = { holder: '测试社区居民委员会', bank: '测试银行', number: '6200000000000001' }
@@ -103,10 +103,10 @@ test('owners pay, decline and offer labour, and two clerks book ten payments wit
 
   const clerk = await sitDown('community', '/funds')
   await clerk.page.getByRole('link', { name: name + '改造' }).click()
+  await findMoneyCard(clerk.page).getByText('我是电工').waitFor()
   await clerk.page.getByRole('link', { name: '屋面防水居民出资' }).first().click()
   await rowOf(clerk.page, '1栋1单元101').getByText('说已交').waitFor()
   await rowOf(clerk.page, '1栋1单元102').getByText('这次不出').waitFor()
-  await clerk.page.getByRole('region', { name: '自愿出资出力' }).getByText('我是电工').waitFor()
   for (const room of ROOMS.slice(0, 10)) {
     await findEntry(clerk.page).getByLabel('门牌').and(clerk.page.locator(':focus')).waitFor()
     await clerk.page.keyboard.type(`1-2-${room}\n`)
@@ -138,11 +138,49 @@ test('owners pay, decline and offer labour, and two clerks book ten payments wit
   t.diagnostic(`${clicks} clicks`)
   assert.ok(clicks <= MOST_CLICKS, `${clicks} clicks`)
 
-  await colleague.page.getByRole('button', { name: /^确认：.*出力/ }).click()
-  await colleague.page.getByText('已确认').waitFor()
+  await colleague.page.goBack()
+  await colleague.click('1 条出资出力待确认')
+  await colleague.click('本人已确认')
+  await colleague.page.getByText('已确认', { exact: true }).waitFor()
   await electrician.revisit('inbox/index')
   await electrician.sees('您愿意为小区出力，社区确认了')
   await mother.hasNothingToDo()
+})
+
+test('18 payments are no pledges and leave the estate’s page short, and their collection handles each', async () => {
+  const checker = await office('community')
+  for (const [i, home] of homes.slice(0, 18).entries()) {
+    const paper = { amount_fen: 500_00, received_on: dayAhead(0), reference: `收据${i + 1}号` }
+    const { id } = await asClerk('POST', `${path}/homes/${home.id}/receipts`, paper)
+    await ask('POST', `/staff/receipts/${id}/check`, undefined, checker)
+  }
+  const { page, dialog, click, send } = await sitDown('street', '/estates/' + homes[0].estate_id)
+  const card = findMoneyCard(page)
+  assert.match(await card.innerText(), /18\/24 户交齐[^]*应收\s+12,000 元\s+已收\s+9,000 元\s+还差\s+3,000 元/)
+  assert.ok((await page.locator('html').evaluate((html) => html.scrollHeight)) <= 768)
+  await inspect(page, 'money-card')
+  await click('看收支')
+  await card.getByRole('heading', { name: '收支明细 18 笔' }).waitFor()
+  await card.getByRole('heading', { name: '认缴清单 0 笔' }).waitFor()
+  assert.equal(await card.getByRole('button', { name: '撤回' }).count(), 0)
+  await inspect(page, 'money-card-unfolded')
+
+  await card.getByRole('link', { name: '登记交款' }).click()
+  await click('1栋1单元101')
+  assert.match(await download(page, '证明'), /500\.00/)
+  assert.equal(await dialog.getByRole('button', { name: '撤回' }).count(), 0)
+  await inspect(page, 'collection-home')
+  await click('查看凭证：1栋1单元101')
+  await dialog.getByRole('row', { name: /收据1号.*更正.*已入账/ }).waitFor()
+  await page.keyboard.press('Escape')
+  await click('关闭')
+  await page.getByRole('link', { name: '看收支' }).click()
+  const entry = page.getByRole('row', { name: '收据2号' })
+  await entry.getByRole('button', { name: '冲销 收据2号' }).click()
+  await fill(dialog, { 冲销原因: '记错了户' })
+  await send('冲销')
+  await entry.getByText('冲销待复核').waitFor()
+  await inspect(page, 'collection-entries')
 })
 
 test('5,000 for 500 needs a tick, is not ticked for the colleague, and is corrected on its row', async () => {

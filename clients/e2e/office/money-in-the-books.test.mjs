@@ -160,7 +160,7 @@ test('labour is in no balance, and after the works the rest is to be accounted f
   await page.getByRole('link', { name: '登记收款账户' }).click()
   await nameAndCheckAccount(clerk, '/funds/collections/' + id, 'collection-account-check')
   await at('street', '/funds/estate/' + estate.id)
-  await page.getByRole('row', { name: /^结余 1,682.00 元.*折价 626.00 元/ }).waitFor()
+  await page.getByText(/结余 1,682.00 元.*折价 626.00 元/).waitFor()
   await inspect(page, 'ledger-labour')
 
   const owner = await openOwner(t, (await made.residentOf(estate.homes[0].id)).openid, 'works-money')

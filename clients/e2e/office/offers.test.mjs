@@ -3,10 +3,10 @@ import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { savePicture } from '../pictures.mjs'
+import { chooseForMoney, findMoneyCard, openMoneyMenu } from './cash.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, today } from './tasks.mjs'
-import { openMenu } from './menus.mjs'
 
 const at = deskOf('community')
 const size = { width: 375, height: 667 }
@@ -33,8 +33,9 @@ test('labour and money are offered before a project, and the giver hears the ans
   await her.sees('我是电工')
   await savePicture(her.page, 'offer-own', { fullPage: true })
 
-  const { page, dialog, click, send } = await at('community', '/funds/estate/' + estate.id)
-  await click('登记认缴')
+  const { page, dialog, send } = await at('community', '/estates/' + estate.id)
+  await findMoneyCard(page).getByText('2 条出资出力待确认').waitFor()
+  await chooseForMoney(page, '登记收支', '登记认缴')
   await dialog.getByRole('textbox', { name: '门牌' }).fill('1-2-101')
   await fill(dialog, { 出资方式: '出物', 出什么: '家里有二十袋水泥，可以拉来' })
   await dialog.getByRole('option', { name: /2单元101/, selected: true }).waitFor({ state: 'attached' })
@@ -42,7 +43,7 @@ test('labour and money are offered before a project, and the giver hears the ans
   await send('登记')
   await page.getByRole('row', { name: /二十袋水泥.*不折价/ }).waitFor()
   await inspect(page, 'offer-ledger')
-  await openMenu(page, '打印')
+  await openMoneyMenu(page, '更多')
   assert.match(await download(page, '打印认缴清单'), /不折价/)
 
   await at('community', '/estates')
@@ -50,15 +51,18 @@ test('labour and money are offered before a project, and the giver hears the ans
   await at('community', '/today')
   await page.getByText('居民自愿出资出力，待确认').waitFor()
   await inspect(page, 'offer-today')
-  await page.locator(`main a[href$="/estates/${estate.id}"]`).last().click()
-  const card = page.getByRole('region', { name: '自愿出资出力' })
-  await card.getByRole('button', { name: /^确认：.*出力/ }).dblclick()
-  await card.getByText('2 条待确认').waitFor()
-  assert.doesNotMatch(await card.innerText(), /\b0\.00/)
+  await page.locator(`main a[href$="/estates/${estate.id}?do=entries"]`).last().click()
+  const card = findMoneyCard(page)
+  const labour = card.getByRole('row', { name: '我是电工' })
+  await labour.getByRole('button', { name: '本人已确认' }).dblclick()
+  await labour.getByText('已确认', { exact: true }).waitFor()
+  assert.equal(await card.getByRole('button', { name: '本人已确认' }).count(), 2)
+  assert.doesNotMatch(await labour.innerText(), /\b0\.00/)
   await inspect(page, 'offer-estate')
-  await card.getByRole('button', { name: /^撤回：.*出物/ }).click()
+  await card.getByRole('row', { name: '二十袋水泥' }).getByRole('button', { name: '撤回' }).click()
   await send('撤回')
-  await card.getByText('1 条待确认').waitFor()
+  await card.getByRole('button', { name: '收起' }).click()
+  await card.getByText('1 条出资出力待确认').waitFor()
 
   await her.revisit('inbox/index')
   await her.tap('您愿意为小区出力，社区确认了')
@@ -86,9 +90,7 @@ test('a gift stands beside a collection, and the phone takes none while the amou
   await call(token, 'POST', `/collections/${id}/publish`)
 
   const { page } = await at('community', '/estates/' + estate.id)
-  await page.getByText('居民自愿出资', { exact: true }).waitFor()
-  const money = await page.getByRole('region', { name: '资金', exact: true }).innerText()
-  assert.match(money, /筹资已收\s+0\.00[^]*居民自愿出资\s+500\.00 元/)
+  assert.match(await findMoneyCard(page).innerText(), /已收\s+0 元[^]*1 户自愿出资出力，已收 500 元，不计入筹资/)
   await inspect(page, 'offer-two-sums')
 
   const her = await phone(t, openid, { size })

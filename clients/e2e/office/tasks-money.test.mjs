@@ -1,9 +1,8 @@
 // Maintenance funds, the treasury's ground, and the papers on pledges.
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
-import { bookOnly } from './cash.mjs'
+import { bookOnly, chooseForMoney, openMoneyMenu } from './cash.mjs'
 import { deskOf } from './desk.mjs'
-import { choose, openMenu } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { download, fill, inspect, makeEstate, openPicture, passMotion, PICTURE, today } from './tasks.mjs'
 
@@ -12,7 +11,7 @@ let token, estate, ledger
 before(async () => {
   token = await logIn('street')
   estate = await makeEstate(token, '资金')
-  ledger = '/funds/estate/' + estate.id
+  ledger = `/estates/${estate.id}?do=entries`
   await passMotion(token, estate.units[0], estate.homes.slice(0, 6), 'ordinary', 'fund_use')
   await passMotion(token, estate.units[0], estate.homes.slice(0, 6), 'special', 'fund_raise')
 })
@@ -27,7 +26,7 @@ async function book(reference) {
 
 test('a pledge from the maintenance fund goes from an unrecorded balance to booked money', async () => {
   const { page, dialog, click, send } = await at('street', ledger)
-  await click('登记认缴')
+  await chooseForMoney(page, '登记收支', '登记认缴')
   await dialog.getByLabel('门牌', { exact: true }).fill('1栋1单元101')
   await fill(dialog, { 金额: '3000', 出资方式: '维修资金' })
   await fill(dialog, { 账面余额: '5000.25' })
@@ -50,7 +49,7 @@ test('a pledge from the maintenance fund goes from an unrecorded balance to book
 
 test('balances are typed home by home with Enter, and zero is a balance', async () => {
   const { page } = await at('street', ledger)
-  await choose(page, '更多', '维修资金余额')
+  await chooseForMoney(page, '更多', '维修资金余额')
   await page.getByLabel('1栋1单元201 账面余额').focus()
   for (const [typed, next] of [
     ['1,234.56', '202'],
@@ -64,8 +63,7 @@ test('balances are typed home by home with Enter, and zero is a balance', async 
 })
 
 test("a balance that is typed as it was stored does not give way to a colleague's without a choice", async () => {
-  const { page } = await at('street', ledger)
-  await choose(page, '更多', '维修资金余额')
+  const { page } = await at('street', `/funds/estate/${estate.id}/balances`) // a link that was sent
   const field = page.getByLabel('1栋1单元201 账面余额')
   await field.fill('1234.56')
   const path = `/properties/${estate.homes[2].id}/maintenance-fund`
@@ -98,9 +96,9 @@ test('raised money is added to a home’s fund by a second person, and reversed'
 })
 
 test('the treasury’s ground is asked for, never assumed, and can be changed', async () => {
-  const { dialog, click, send } = await at('street', ledger)
+  const { page, dialog, click, send } = await at('street', ledger)
   const ground = async () => (await pledges()).find((p) => p.contributor.type === 'treasury').ground
-  await click('登记认缴')
+  await chooseForMoney(page, '登记收支', '登记认缴')
   await fill(dialog, { 出资人: '财政', 金额: '90000' })
   assert.equal(await dialog.locator('select:invalid').count(), 1)
   await fill(dialog, { 财政出资依据: '无维修资金' })
@@ -114,7 +112,7 @@ test('the treasury’s ground is asked for, never assumed, and can be changed', 
 
 test('the list of pledges and all certificates are saved', async () => {
   const { page, dialog, click } = await at('street', ledger)
-  const print = (name) => openMenu(page, '打印').then(() => download(page, name))
+  const print = (name) => openMoneyMenu(page, '更多').then(() => download(page, name))
   assert.match(await print('打印认缴清单'), /1栋1单元101.*90,000\.00/s)
   assert.match(await print('下载认缴清单'), /1栋1单元101/)
   assert.match(await print('打印全部出资证明'), /测试甲.*3,000\.00/s)

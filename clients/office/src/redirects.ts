@@ -1,5 +1,5 @@
 import { defineComponent, h } from 'vue'
-import { useRouter, type RouteLocationNormalizedLoaded, type RouteLocationRaw } from 'vue-router'
+import { useRouter, type RouteLocation, type RouteLocationRaw } from 'vue-router'
 import { api, want } from './api/client'
 import { useQuery } from './api/query'
 import LoadState from './parts/LoadState.vue'
@@ -8,7 +8,7 @@ import LoadState from './parts/LoadState.vue'
  * Returns the part of a route that redirects to an address which only the server knows. Unlike a navigation guard it
  * waits for the log-in, and says so if `thing` is not found or the server is not reached.
  */
-function redirectByServer(thing: string, find: (from: RouteLocationNormalizedLoaded) => Promise<RouteLocationRaw>) {
+function redirectByServer(thing: string, find: (from: RouteLocation) => Promise<RouteLocationRaw>) {
   const component = defineComponent(() => {
     const router = useRouter()
     const from = router.currentRoute.value
@@ -33,4 +33,10 @@ export const toWorks = redirectByServer('这个项目', async ({ params, query }
   const id = String(params.id)
   const project = await want(api.GET('/api/v1/staff/projects/{id}', { params: { path: { id } } }))
   return { path: '/estates/' + project.estate_id, query: { ...query, project: id } }
+})
+
+/** Leads from the former address of an estate's ledger to the card 资金 of its page. */
+export const toEstateMoney = ({ params, query }: RouteLocation): RouteLocationRaw => ({
+  path: '/estates/' + params.id,
+  query: { do: params.part || 'entries', ...query },
 })

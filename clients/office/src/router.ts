@@ -1,5 +1,5 @@
 import { createRouter, createWebHashHistory, type LocationQueryRaw } from 'vue-router'
-import { toLiftMoney, toWorks } from './redirects'
+import { toEstateMoney, toLiftMoney, toWorks } from './redirects'
 
 // Clerks have sent these addresses to their colleagues.
 const SENT_LINKS: Record<string, LocationQueryRaw> = { papers: { do: 'enter_papers' }, checks: { do: 'check_papers' }, conflicts: { tab: 'conflicts' }, receipts: { tab: 'receipts' } }
@@ -68,8 +68,7 @@ export const router = createRouter({
     { path: '/funds/collections/:id', component: () => import('./collections/CollectionPage.vue'), props: true },
     { path: '/funds/bank-list', component: () => import('./funds/BankList.vue') },
     { path: '/funds/lift/:id/:part(balances)?', ...toLiftMoney },
-    { path: '/funds/estate/:id', component: () => import('./funds/PurposePage.vue'), props: true },
-    { path: '/funds/estate/:id/balances', component: () => import('./funds/BalanceList.vue'), props: true },
+    { path: '/funds/estate/:id/:part(balances)?', redirect: toEstateMoney },
     { path: '/assessments', component: () => import('./assessments/AssessmentPage.vue') },
     { path: '/assessments/meetings', component: () => import('./assessments/JointMeetings.vue') },
     { path: '/assessments/weights', component: () => import('./assessments/WeightList.vue') },

@@ -133,7 +133,7 @@ const stageAge = computed((): string => {
     </td>
     <td class="paid" :class="{ nothing: !money }">
       <template v-if="money">
-        <FigureLink :to="isLift ? owner.home : '/funds/estate/' + owner.id" right="funds.read">
+        <FigureLink :to="owner.home" right="funds.read">
           <small>已收</small> <b>{{ shortYuan(money.received_fen) }}</b>
           <small>{{ looksComplete ? ' 元' : ` / ${shortYuan(money.asked_fen)} 元` }}</small>
         </FigureLink>

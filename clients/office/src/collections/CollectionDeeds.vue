@@ -26,7 +26,7 @@ async function publish(): Promise<void> {
 }
 async function discard(): Promise<void> {
   await want(api.DELETE('/api/v1/staff/collections/{id}', { params }))
-  await router.push('/funds/estate/' + c.estate_id)
+  await router.push('/estates/' + c.estate_id)
 }
 const extension = ref({ due_on: '', reason: '' })
 async function extend(): Promise<void> {

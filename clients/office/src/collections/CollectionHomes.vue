@@ -1,7 +1,8 @@
 <script setup lang="ts">
 import { computed, nextTick, ref, watch } from 'vue'
-import { allPages, want, type Schema } from '../api/client'
+import { allPages, api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
+import VoucherForm from '../funds/VoucherForm.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import DoorSearch from '../parts/DoorSearch.vue'
 import LineIcon from '../parts/LineIcon.vue'
@@ -13,7 +14,6 @@ import { groupByStairwell, listSaidPaid, percent, type Detail, type Home } from 
 import HomeDialog from './HomeDialog.vue'
 import HomesColumn from './HomesColumn.vue'
 import HomesSheet from './HomesSheet.vue'
-import RefundForm from './RefundForm.vue'
 
 // What each home is asked for, has paid and has answered.
 const props = defineProps<{ collection: Detail; homes: Home[]; chosen?: string }>()
@@ -94,6 +94,17 @@ const describeBuilding = (b: Detail['buildings'][number]): string =>
 const opened = ref<Home>()
 const corrected = ref<Schema['AskedHomeBody']>()
 const refunded = ref<Home>()
+const awaited = computed((): string[] => listSaidPaid(props.homes.filter((home) => home.may_pay_late)))
+
+// A home has a pledge, which holds its vouchers, from its first promise or payment on.
+const inHand = computed(() => opened.value ?? refunded.value)
+const { data: pledges, failed: pledgesFailed } = useQuery(async () => {
+  if (!inHand.value) return []
+  const ledger = { purpose_type: 'estate', purpose_id: props.collection.estate_id } as const
+  const query = { ...ledger, property_id: inHand.value.property_id, page_size: 200 }
+  return (await want(api.GET('/api/v1/staff/pledges', { params: { query } }))).items
+})
+const pledge = computed(() => pledges.value?.find(({ id }) => id === inHand.value?.pledge_id))
 
 function open(home: Home): void {
   if (isDraft.value) corrected.value = home
@@ -102,6 +113,7 @@ function open(home: Home): void {
 
 function closeChanged(): void {
   opened.value = undefined
+  refunded.value = undefined
   emit('changed')
 }
 
@@ -162,7 +174,7 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
       <b>{{ leftOut }}</b>
       <button @click="building = ''">显示全部楼栋</button>
     </p>
-    <ActionNote :refused="search.failed.value" />
+    <ActionNote :refused="search.failed.value ?? pledgesFailed" />
     <div ref="scroller" class="scroller">
       <p v-for="home in collection.unasked" :key="home.property_id">
         {{ home.label }} 在发布以后才列入名册，尚未参加。<button class="link" @click="corrected = home">补入</button>
@@ -180,6 +192,7 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
       v-if="opened"
       :collection="collection"
       :home="opened"
+      :pledge="pledge"
       @close="opened = undefined"
       @correct="goOn('correct')"
       @pay="goOn('pay')"
@@ -192,13 +205,17 @@ async function goOn(to: 'pay' | 'correct'): Promise<void> {
       @close="corrected = undefined"
       @stored="emit('changed')"
     />
-    <RefundForm
-      v-if="refunded"
-      :home="refunded"
-      :awaited="listSaidPaid(homes.filter((home) => home.may_pay_late))"
-      @close="refunded = undefined"
-      @stored="emit('changed')"
-    />
+    <VoucherForm
+      v-if="refunded && pledge"
+      :pledge="pledge"
+      kind="refunds"
+      :dues="refunded.refunds_due"
+      @close="closeChanged"
+    >
+      <p v-if="awaited.length" class="told w">
+        {{ awaited.join('、') }}说已交，还没有登记。请先查账：开始退还以后，不能再登记交款。
+      </p>
+    </VoucherForm>
   </section>
 </template>
 

@@ -3,17 +3,19 @@ import { computed, ref, watch } from 'vue'
 import { allPages, api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import CashEntry from '../funds/CashEntry.vue'
-import OfferList from '../funds/OfferList.vue'
 import PayAccount from '../funds/PayAccount.vue'
+import { linkToLedger } from '../funds/purpose'
 import { shortYuan, type Till } from '../funds/till'
 import VoucherChecks from '../funds/VoucherChecks.vue'
 import LoadState from '../parts/LoadState.vue'
 import PageHead from '../parts/PageHead.vue'
 import PhoneOffer from '../phones/PhoneOffer.vue'
+import { onAskedForm } from '../way/errand'
 import { CODES, fullDay, yuan } from '../words'
 import AreaChanges from './AreaChanges.vue'
 import { describeStatus, explainPause, listSaidPaid } from './collection'
 import CollectionDeeds from './CollectionDeeds.vue'
+import CollectionEntries from './CollectionEntries.vue'
 import CollectionHomes from './CollectionHomes.vue'
 import ShareCard from './ShareCard.vue'
 import SharePaid from './SharePaid.vue'
@@ -35,7 +37,9 @@ const unpaid = computed((): string => {
   const sums = homes.value.map((home) => home.open_fen).filter((fen) => fen > 0)
   return `${sums.length} 户共 ${shortYuan(sums.reduce((sum, fen) => sum + fen, 0))} 元`
 })
-const ledger = computed((): string => '/funds/estate/' + c.value?.estate_id)
+const ledger = computed((): string => linkToLedger({ type: 'estate', id: c.value!.estate_id }))
+const entriesTurn = ref(0) // each request shows them anew
+onAskedForm(['entries'], () => entriesTurn.value++)
 const entry = ref<InstanceType<typeof CashEntry>>()
 const checks = ref<InstanceType<typeof VoucherChecks>>()
 const account = ref<InstanceType<typeof PayAccount>>()
@@ -66,7 +70,7 @@ watch(entry, (shown) => shown?.begin())
       <p v-if="c.refund_claim_fen > c.refund_due_fen" class="told late above">
         结余不足，现在可退 {{ yuan(c.refund_due_fen) }} 元。{{
           c.ended_at ? '请' : '可以等新的交款到账，或者'
-        }}在小区台账冲销支出，改由其他资金支付。
+        }}在“看收支”里冲销支出，改由其他资金支付。
       </p>
       <PayAccount
         ref="account"
@@ -118,17 +122,15 @@ watch(entry, (shown) => shown?.begin())
           @pay="entry?.begin($event.label, $event.pledge_id)"
           @changed="changed"
         />
-        <div class="right">
-          <VoucherChecks
-            ref="checks"
-            :purpose-id="c.estate_id"
-            :till="till"
-            @checked="refresh"
-            @correct="entry?.correct($event)"
-          />
-          <OfferList :estate-id="c.estate_id" />
-        </div>
+        <VoucherChecks
+          ref="checks"
+          :purpose-id="c.estate_id"
+          :till="till"
+          @checked="refresh"
+          @correct="entry?.correct($event)"
+        />
       </div>
+      <CollectionEntries v-if="entriesTurn" :key="entriesTurn" class="below" :collection="c" @changed="changed" />
     </template>
   </LoadState>
 </template>
@@ -136,6 +138,9 @@ watch(entry, (shown) => shown?.begin())
 <style scoped>
 .above {
   margin-bottom: 14px;
+}
+.below {
+  margin-top: 14px;
 }
 .hints {
   display: flex;
@@ -162,36 +167,14 @@ watch(entry, (shown) => shown?.begin())
   gap: 14px 16px;
   min-height: 540px;
 }
-.till > .card,
-.right > .card {
+.till > .card {
   margin: 0;
 }
-.right {
-  display: flex;
-  flex-direction: column;
-  gap: 14px;
-  min-height: 0;
-}
-.right > :nth-child(2) {
-  flex: 0 1 auto;
-  max-height: 45%;
-  overflow: auto;
-  padding: 12px 20px;
-}
-.right > :first-child {
-  flex: 1 1 0;
-  min-height: 160px;
-}
 @media (max-width: 1180px) {
-  .till,
-  .right {
+  .till {
     display: flex;
     flex: none;
     flex-direction: column;
-  }
-  .right > :first-child {
-    flex: none;
-    min-height: 0;
   }
   .till > :last-child {
     order: 1;

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 import { computed } from 'vue'
 import DeclineNote from '../funds/DeclineNote.vue'
+import PledgeDeeds from '../funds/PledgeDeeds.vue'
+import type { Pledge } from '../funds/purpose'
 import { describeReceived } from '../funds/takings'
 import DownloadButton from '../parts/DownloadButton.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
@@ -8,7 +10,7 @@ import { fullDay, homeArea, yuan } from '../words'
 import { describeHome, findReply, loadSlips, type Detail, type Home } from './collection'
 
 // All about one home of a published collection, and what is seldom done for it.
-const { home } = defineProps<{ collection: Detail; home: Home }>()
+const { home } = defineProps<{ collection: Detail; home: Home; pledge?: Pledge }>()
 defineEmits<{ close: []; correct: []; pay: []; changed: [] }>()
 const isUnanswered = computed(() => home.asked_fen > 0 && home.unpaid_fen === home.asked_fen && !findReply(home))
 </script>
@@ -27,6 +29,7 @@ const isUnanswered = computed(() => home.asked_fen > 0 && home.unpaid_fen === ho
         >，交到 {{ collection.pay_to.holder }}，{{ collection.pay_to.bank }}，{{ collection.pay_to.number }}</template
       >
     </p>
+    <p v-if="pledge" class="row-actions"><PledgeDeeds :pledge="pledge" @changed="$emit('changed')" /></p>
     <p class="ends">
       <button @click="$emit('close')">关闭</button>
       <template v-if="collection.status === 'open'">

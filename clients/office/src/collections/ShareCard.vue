@@ -20,7 +20,7 @@ const arriving = computed((): number => props.homes.reduce((fen, home) => fen + 
       <span v-if="collection.target_bp" class="tag" :class="collection.target_met ? 'done' : 'wait'">
         {{ collection.target_met ? '已达到' : '未达到' }}目标 {{ percent(collection.target_bp) }}
       </span>
-      <RouterLink :to="'/funds/estate/' + collection.estate_id">看收支</RouterLink>
+      <RouterLink :to="{ query: { do: 'entries' } }" replace>看收支</RouterLink>
     </h2>
     <div class="across figure">
       <BigFigure :value="String(collection.share_bp / 100)" unit="%" size="large" />

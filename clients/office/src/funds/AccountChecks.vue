@@ -7,6 +7,7 @@ import { Refusal } from '../api/refusal'
 import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import { day } from '../words'
+import { linkToLedger } from './purpose'
 
 // Accounts that one person has named for households' money and another compares with the bank's paper.
 const props = defineProps<{ purposeId?: string }>()
@@ -34,7 +35,7 @@ const confirm = useAction(async (id: string) => {
       <thead><tr><th>用途</th><th>户名</th><th>开户行</th><th>账号</th><th>交款截止</th><th>填写人</th><th class="n">操作</th></tr></thead>
       <tbody>
         <tr v-for="a in rows" :key="a.id">
-          <td><RouterLink :to="`/funds/${a.purpose.type}/${a.purpose.id}`">{{ a.label }}</RouterLink></td><td>{{ a.account.holder }}</td><td>{{ a.account.bank }}</td><td>{{ a.account.number }}</td><td>{{ a.due_on ? day(a.due_on) : '—' }}</td><td>{{ a.entered_staff.name }}</td>
+          <td><RouterLink :to="linkToLedger(a.purpose)">{{ a.label }}</RouterLink></td><td>{{ a.account.holder }}</td><td>{{ a.account.bank }}</td><td>{{ a.account.number }}</td><td>{{ a.due_on ? day(a.due_on) : '—' }}</td><td>{{ a.entered_staff.name }}</td>
           <td class="n"><span v-if="!a.may_check" class="amber">等同事复核</span><button v-else class="go" :disabled="confirm.busy.value" :aria-label="'账户无误，通知住户 ' + a.label" @click="confirm.run(a.id)">无误，通知住户</button></td>
         </tr>
       </tbody>

@@ -7,11 +7,13 @@ import SplitTable from '../messages/SplitTable.vue'
 import ActionNote from '../parts/ActionNote.vue'
 import ModalDialog from '../parts/ModalDialog.vue'
 import PublishDialog from '../parts/PublishDialog.vue'
+import { useAskForm } from '../way/errand'
 import type { Purpose } from './purpose'
 
-// The entries of 更多 that remind the homes to pay, and publish the money of one lift or estate.
+// The entries of 更多 on the money of one lift or estate.
 const props = defineProps<{ purpose: Purpose; name: string; audience: Schema['AudienceBody'] }>()
 const router = useRouter()
+const ask = useAskForm()
 const body = { purpose: props.purpose }
 
 const reminded = ref<Schema['MessagesChannelCounts']>()
@@ -30,6 +32,8 @@ async function publish(): Promise<void> {
   <button :disabled="remind.busy.value" @click="remind.run">提醒交款</button>
   <ActionNote :refused="remind.refused.value" />
   <button @click="isPublishing = true">{{ purpose.type === 'lift' ? '向业主公开收支' : '向业主公开' }}</button>
+  <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
+  <button @click="ask('balances')">维修资金余额</button>
   <ModalDialog v-if="reminded" title="交款提醒" @close="reminded = undefined">
     <template v-if="Object.values(reminded).some(Boolean)">
       <SplitTable :rows="{ 本次: reminded }" />

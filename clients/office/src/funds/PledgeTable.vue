@@ -2,25 +2,20 @@
 import { ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
-import { saveFile } from '../api/files'
 import ActionNote from '../parts/ActionNote.vue'
-import DeedDialog from '../parts/DeedDialog.vue'
 import { CODES, fullDay, yuan } from '../words'
-import { formatPledged, formatReceived, isUnpriced, nameKind, nameStatus } from './offers'
+import { formatPledged, formatReceived, nameStatus } from './offers'
 import { listBeside } from './takings'
 import { describePayer } from './payers'
 import { PLEDGE_WORDS, whoPledged, type Pledge, type Purpose } from './purpose'
-import VoucherForm from './VoucherForm.vue'
+import PledgeDeeds from './PledgeDeeds.vue'
 import PledgeGround from './PledgeGround.vue'
-import PledgeVouchers from './PledgeVouchers.vue'
 
-const props = defineProps<{ of: Purpose['type']; pledges: Pledge[]; total: number }>()
+const props = defineProps<{ of: Purpose['type']; pledges: Pledge[] }>()
 const word = PLEDGE_WORDS[props.of]
-const emit = defineEmits<{ changed: [] }>()
-const entering = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
-const withdrawn = ref<Pledge>()
+const emit = defineEmits<{ changed: []; enter: [pledge: Pledge, kind: 'receipts' | 'refunds'] }>()
 const OVER = ['refunded', 'withdrawn', 'lapsed']
-const isPaidByDoor = (p: Pledge): boolean => !!p.collection_id || (p.purpose.type === 'lift' && !!p.contributor.property_id)
+const isPaidByDoor = (p: Pledge): boolean => p.purpose.type === 'lift' && !!p.contributor.property_id
 
 function describeStanding(p: Pledge): string {
   if (p.not_asked_because && p.to_come_fen) return CODES.not_asked[p.not_asked_because] + '，暂不催缴'
@@ -33,26 +28,13 @@ const confirm = useAction(async (id: string) => {
   await want(api.POST('/api/v1/staff/pledges/{id}/confirm', { params: { path: { id } }, body: {} }))
   emit('changed')
 })
-async function withdraw() {
-  await want(api.POST('/api/v1/staff/pledges/{id}/withdraw', { params: { path: { id: withdrawn.value!.id } } }))
-  emit('changed')
-}
-/** Also after a refusal the list is read again, because a colleague may have entered the same money. */
-function closeEntry(): void {
-  entering.value = undefined
-  emit('changed')
-}
-const opened = ref<Pledge>()
 const grounded = ref<Pledge>()
-const certificate = useAction((p: Pledge) =>
-  saveFile(api.GET('/api/v1/staff/pledges/{id}/certificate.pdf', { params: { path: { id: p.id } }, parseAs: 'blob' }), whoPledged(p) + '出资证明.pdf'),
-)
 </script>
 
 <template>
   <section class="card">
-    <h2>{{ word }}清单 <small>{{ total }} 笔</small></h2>
-    <p v-if="!pledges.length" class="soft">暂无{{ word }}。住户答应出钱或签了协议后，自动列在这里；其他出资请点“登记{{ word }}”。</p>
+    <h2>{{ word }}清单 <small>{{ pledges.length }} 笔</small></h2>
+    <p v-if="!pledges.length" class="soft">暂无{{ word }}。{{ of === 'lift' ? '住户答应出钱或签了协议' : '居民自愿出资出力' }}后，自动列在这里；其他出资请点“登记{{ word }}”。</p>
     <table v-else class="t tight">
       <thead><tr><th>出资人</th><th>出资方式</th><th>状态</th><th class="n">{{ of === 'lift' ? '答应出' : word }}（元）</th><th class="n">到账（元）</th><td /></tr></thead>
       <tbody>
@@ -60,27 +42,18 @@ const certificate = useAction((p: Pledge) =>
           <td>{{ whoPledged(p) }}<div v-if="p.payer" class="soft">{{ describePayer(p.payer) }}</div></td><td>{{ p.sources.map((s) => (s.source === 'in_kind' && p.offer ? CODES.offer[p.offer] : CODES.source[s.source])).join('、') }}<template v-if="p.contributor.type === 'treasury'">，{{ p.ground ? CODES.fiscal_ground[p.ground] : '未填写依据' }}</template><div v-if="p.note" class="soft note-words">{{ p.note }}</div></td><td><span class="tag" :class="p.status === 'received' ? 'done' : 'none'">{{ nameStatus(p) }}</span> <span v-if="p.said_paid_on" class="tag wait">{{ fullDay(p.said_paid_on) }}说已交</span><div class="soft">{{ describeStanding(p) }}</div></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td>
           <td class="n row-actions">
             <button v-if="p.contributor.type === 'treasury' && !OVER.includes(p.status)" class="link" @click="grounded = p">出资依据</button>
-            <RouterLink v-if="p.collection_id" :to="'/funds/collections/' + p.collection_id">{{ p.collection_title }}</RouterLink>
-            <button v-else-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
-            <button v-if="p.to_come_fen && !isPaidByDoor(p)" class="link" @click="entering = { pledge: p, kind: 'receipts' }">登记到账</button>
+            <button v-if="p.status === 'pledged'" class="link" :disabled="confirm.busy.value" @click="confirm.run(p.id)">本人已确认</button>
+            <button v-if="p.to_come_fen && !isPaidByDoor(p)" class="link" @click="emit('enter', p, 'receipts')">登记到账</button>
             <span v-if="p.leaving_fen" class="tag wait">退还 {{ yuan(p.leaving_fen) }} 元待复核</span>
             <span v-if="p.reversing_fen" class="tag wait">冲销 {{ yuan(p.reversing_fen) }} 元待复核</span>
-            <button v-if="p.refund_due_fen" class="link late" @click="entering = { pledge: p, kind: 'refunds' }">退还 {{ yuan(p.refund_due_fen) }} 元</button>
-            <button v-if="!OVER.includes(p.status)" class="link" :aria-label="`撤回${word}：${whoPledged(p)}`" @click="withdrawn = p">撤回</button>
-            <button class="link" :aria-label="'查看凭证：' + whoPledged(p)" @click="opened = p">凭证</button>
-            <button v-if="p.received_fen || p.in_kind_fen" class="link" :disabled="certificate.busy.value" @click="certificate.run(p)">证明</button>
+            <button v-if="p.refund_due_fen" class="link late" @click="emit('enter', p, 'refunds')">退还 {{ yuan(p.refund_due_fen) }} 元</button>
+            <PledgeDeeds :pledge="p" @changed="emit('changed')" />
           </td>
         </tr>
       </tbody>
     </table>
-    <slot />
     <PledgeGround v-if="grounded" :id="grounded.id" @close="grounded = undefined" @stored="emit('changed')" />
-    <PledgeVouchers v-if="opened" :pledge="opened" @close="opened = undefined" />
-    <ActionNote :refused="confirm.refused.value ?? certificate.refused.value" />
-    <DeedDialog v-if="withdrawn" :title="`撤回这笔${word}？`" deed="撤回" stay="不撤回" :run="withdraw" @close="withdrawn = undefined">
-      <p>{{ whoPledged(withdrawn) }}，{{ isUnpriced(withdrawn) ? nameKind(withdrawn) : yuan(withdrawn.amount_fen) + ' 元' }}。<template v-if="withdrawn.received_fen > withdrawn.refunded_fen">已经到账的钱，还有 {{ yuan(withdrawn.received_fen - withdrawn.refunded_fen) }} 元要退还。</template></p>
-    </DeedDialog>
-    <VoucherForm v-if="entering" :pledge="entering.pledge" :kind="entering.kind" @close="closeEntry" />
+    <ActionNote :refused="confirm.refused.value" />
   </section>
 </template>
 

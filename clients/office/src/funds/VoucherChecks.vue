@@ -93,7 +93,7 @@ const check = useAction(async (): Promise<void> => {
         <button v-if="total" class="link" :aria-pressed="showsPapers" @click="showsPapers = !showsPapers">
           看收据号
         </button>
-        <RouterLink :to="'/funds/estate/' + purposeId">以前的</RouterLink>
+        <RouterLink :to="{ query: { do: 'entries' } }" replace>以前的</RouterLink>
       </span>
     </h2>
     <div class="rows">

@@ -1,7 +1,7 @@
 import type { Schema } from '../api/client'
 import { CODES, dateOf } from '../words'
 import { nameVoucher } from './offers'
-import { filesOf, nameOf } from './purpose'
+import { filesOf, linkToLedger, nameOf } from './purpose'
 import { listUnanswered, type Voucher } from './twins'
 
 /** A voucher, or a payment into a maintenance fund, as its second reader sees it. */
@@ -31,7 +31,7 @@ export function toVoucherRow(voucher: Voucher): CheckRow {
     who: contributor ? nameOf(contributor) : (payee ?? ''),
     what: `${nameVoucher(voucher)}，${CODES.source[voucher.source]}`,
     purpose: purpose_label,
-    link: `/funds/${purpose.type}/${purpose.id}`,
+    link: linkToLedger(purpose),
     files: filesOf(voucher, file_ids),
     isDoubted: voucher.status === 'entered' && !!voucher.warnings?.length,
     isTickable: !!voucher.may_check && !listUnanswered(voucher.twins).length,

@@ -1,6 +1,5 @@
 import { CODES, yuan } from '../words'
 import type { Pledge } from './purpose'
-import { describeReceived } from './takings'
 
 const isInKind = (pledge: Pledge): boolean => pledge.sources.every(({ source }) => source === 'in_kind')
 
@@ -23,17 +22,6 @@ export function nameKind(offer: Pledge): string {
   if (!isInKind(offer)) return '出钱'
   return offer.offer ? CODES.offer[offer.offer]! : '出力或出物'
 }
-
-function describeSum(offer: Pledge): string {
-  if (isUnpriced(offer)) return ''
-  const sum = yuan(offer.amount_fen) + ' 元'
-  if (isInKind(offer)) return '折 ' + sum
-  if (!offer.received_fen) return sum
-  return offer.status === 'received' ? describeReceived(offer) : `${sum}，${describeReceived(offer)}`
-}
-
-/** An offer's sum, if it has one, and its giver's words. */
-export const describeOffer = (offer: Pledge): string => [describeSum(offer), offer.note].filter(Boolean).join('，')
 
 /** A voucher's kind. A receipt of labour or goods is 折价. */
 export const nameVoucher = ({ kind, source }: { kind: string; source: string }): string =>

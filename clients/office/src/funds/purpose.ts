@@ -14,6 +14,12 @@ export const SOURCES = CODES.source as Record<Source, string>
 /** What a pledge is called on the pages of a lift and of an estate. */
 export const PLEDGE_WORDS = { lift: '出资', estate: '认缴' }
 
+/** The forms of MoneyForms, as an address names them. */
+export const MONEY_FORMS = ['record_expenses', 'pay_refunds', 'new_pledge', 'await_subsidy']
+
+/** The address of a ledger's entries. That of a lift is a redirect, because its page is named by its stairwell. */
+export const linkToLedger = ({ type, id }: Purpose): string => (type === 'lift' ? '/funds/lift/' + id : `/estates/${id}?do=entries`)
+
 export const nameOf = (c: Pledge['contributor']) => c.label || c.name || CODES.contributor[c.type]!
 export const whoPledged = (pledge: Pledge) => nameOf(pledge.contributor)
 export const filesOf = (voucher: { id: string }, ids: string[] = []) => ids.map((id) => `/api/v1/staff/receipts/${voucher.id}/files/${id}`)

@@ -53,8 +53,6 @@ async function withdraw(reason: string): Promise<void> {
     <button @click="ask('collect_payments')">登记交款</button>
     <button @click="ask('new_pledge')">登记出资</button>
     <LedgerDeeds :purpose="{ type: 'lift', id }" :name="unit + '加装电梯'" :audience="{ type: 'unit', id: unitId }" />
-    <RouterLink class="button" to="/funds/bank-list">对银行流水</RouterLink>
-    <button @click="ask('balances')">维修资金余额</button>
     <hr />
     <RouterLink class="button" :to="'/lifts/new?unit=' + unitId">新增方案</RouterLink>
     <template v-if="page.plan.status === 'open'">

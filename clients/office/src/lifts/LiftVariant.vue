@@ -5,6 +5,7 @@ import { useQuery } from '../api/query'
 import DoubtList from '../doubts/DoubtList.vue'
 import BalanceTable from '../funds/BalanceTable.vue'
 import LedgerTable from '../funds/LedgerTable.vue'
+import MoneyForms from '../funds/MoneyForms.vue'
 import PayAccount from '../funds/PayAccount.vue'
 import PledgeTable from '../funds/PledgeTable.vue'
 import { shortYuan } from '../funds/till'
@@ -28,7 +29,6 @@ import LiftRevision from './LiftRevision.vue'
 import LiftSettlement from './LiftSettlement.vue'
 import LiftTill from './LiftTill.vue'
 import LiftWay from './LiftWay.vue'
-import MoneyForms from './MoneyForms.vue'
 import OrganiserLine from './OrganiserLine.vue'
 import { describeWorks } from './publicity'
 import SignatureChecks from './SignatureChecks.vue'
@@ -308,12 +308,14 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
   </div>
   <div v-if="showsEntries && books" ref="entries" class="stack entries">
     <LedgerTable :items="books.entries" :total="books.entries.length" @changed="changed" />
-    <PledgeTable of="lift" :pledges="books.pledges" :total="books.pledges.length" @changed="changed" />
+    <PledgeTable of="lift" :pledges="books.pledges" @enter="forms?.enter" @changed="changed" />
   </div>
   <MoneyForms
     v-if="books"
     ref="forms"
-    :plan="plan"
+    :purpose="purpose"
+    :estate-id="plan.estate_id"
+    :subsidy-fen="plan.subsidy_fen"
     :pledges="books.pledges"
     :payable="books.payable"
     @changed="changed"

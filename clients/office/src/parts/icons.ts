@@ -24,7 +24,6 @@ import ellipsis from 'lucide-static/icons/ellipsis.svg?raw'
 import eye from 'lucide-static/icons/eye.svg?raw'
 import fileText from 'lucide-static/icons/file-text.svg?raw'
 import flag from 'lucide-static/icons/flag.svg?raw'
-import handHeart from 'lucide-static/icons/hand-heart.svg?raw'
 import hardHat from 'lucide-static/icons/hard-hat.svg?raw'
 import heading from 'lucide-static/icons/heading.svg?raw'
 import hourglass from 'lucide-static/icons/hourglass.svg?raw'
@@ -88,7 +87,6 @@ export const icons = {
   eye,
   'file-text': fileText,
   flag,
-  'hand-heart': handHeart,
   'hard-hat': hardHat,
   heading,
   hourglass,

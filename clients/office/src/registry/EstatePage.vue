@@ -8,7 +8,6 @@ import { may } from '../board/board'
 import CorrectButton from '../corrections/CorrectButton.vue'
 import { useEdit } from '../drafts/useEdit'
 import EndingList from '../endings/EndingList.vue'
-import OfferList from '../funds/OfferList.vue'
 import OutsideButton from '../outside/OutsideButton.vue'
 import OutsideRecords from '../outside/OutsideRecords.vue'
 import ActionNote from '../parts/ActionNote.vue'
@@ -117,7 +116,8 @@ const NEW_THINGS = {
   问卷: `/surveys/new?estate=${props.id}`,
   改造方案: `/schemes/new?estate=${props.id}`,
   电梯方案: `/lifts/new?estate=${props.id}`,
-  筹资: `/funds/estate/${props.id}?do=new_collection`,
+  筹资: `/estates/${props.id}?do=new_collection`,
+  收支: `/estates/${props.id}?do=entries`,
 }
 </script>
 
@@ -176,7 +176,6 @@ const NEW_THINGS = {
           <EstateResidents v-if="showsResidents" :estate="e" :residents="page.residents" />
           <EstateMoney :page="page" />
           <EstateAffairs :page="page" />
-          <OfferList :estate-id="id" />
           <EstateSatisfaction v-if="page.way.satisfaction" :satisfaction="page.way.satisfaction" />
         </div>
         <EstateAgreement v-if="agreement" :agreement="agreement" />

@@ -2,6 +2,7 @@
 import { ref } from 'vue'
 import { api, want, type Schema } from '../api/client'
 import { formatPledged, formatReceived, nameStatus } from '../funds/offers'
+import { linkToLedger } from '../funds/purpose'
 import { listBeside } from '../funds/takings'
 import RevealDialog from '../parts/RevealDialog.vue'
 import { CODES, day } from '../words'
@@ -47,7 +48,7 @@ async function reveal(reason: string) {
       <table class="t tight">
         <thead><tr><th>用途</th><th class="n">答应出（元）</th><th class="n">到账（元）</th></tr></thead>
         <tbody>
-          <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="`/funds/${p.purpose.type}/${p.purpose.id}`">{{ CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ nameStatus(p) }}</span></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td></tr>
+          <tr v-for="p in page.pledges" :key="p.id"><td><RouterLink :to="p.collection_id ? '/funds/collections/' + p.collection_id : linkToLedger(p.purpose)">{{ p.collection_title ?? CODES.purpose[p.purpose.type] }}</RouterLink> <span class="soft">{{ nameStatus(p) }}</span></td><td class="n">{{ formatPledged(p) }}</td><td class="n">{{ formatReceived(p) }}<div v-for="words in listBeside(p)" :key="words" class="soft">{{ words }}</div></td></tr>
         </tbody>
       </table>
     </section>

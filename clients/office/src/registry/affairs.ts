@@ -67,9 +67,6 @@ export function listRunning(page: Page): Affair[] {
   const shownAbove = [page.way.next?.target_id, findRunningVote(page)?.id]
   const votes = page.motions.filter((m) => !hasEnded(m) && !shownAbove.includes(m.id))
   const rows: Affair[] = [...votes.map(voteRow), ...page.lifts.map(liftRow)]
-  for (const c of page.collections.filter(({ status }) => status === 'open')) {
-    rows.push({ link: '/funds/collections/' + c.id, tag: '筹资', name: c.title, state: describeCollection(c) })
-  }
   for (const s of page.schemes.filter(({ scope_type: scope }) => scope !== 'estate')) {
     const state = `第 ${s.version} 版，${s.published_at ? '已公布' : '草稿'}`
     rows.push({ link: '/schemes/' + s.id, tag: '方案', name: s.title, state })
@@ -138,7 +135,7 @@ export function listDone(page: Page): Done[] {
 }
 
 /** What came to a ledger, what went back and what is left. */
-export function describeLedger(ledger: Page['money'][number]): string {
+function describeLedger(ledger: Page['money'][number]): string {
   const refunded = ledger.refunded_fen ? `已退 ${yuan(ledger.refunded_fen)} 元，` : ''
   return `到账 ${yuan(ledger.received_fen)} 元，${refunded}结余 ${yuan(ledger.balance_fen)} 元`
 }

@@ -1,24 +1,30 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue'
-import ExpenseForm from '../funds/ExpenseForm.vue'
-import PledgeForm from '../funds/PledgeForm.vue'
-import type { Pledge, Purpose } from '../funds/purpose'
-import RefundChoice from '../funds/RefundChoice.vue'
-import VoucherForm from '../funds/VoucherForm.vue'
+import type { Collection } from '../collections/collection'
 import { onAskedForm } from '../way/errand'
-import type { Plan } from './terms'
+import ExpenseForm from './ExpenseForm.vue'
+import PledgeForm from './PledgeForm.vue'
+import { MONEY_FORMS, type Pledge, type Purpose } from './purpose'
+import RefundChoice from './RefundChoice.vue'
+import VoucherForm from './VoucherForm.vue'
 
-// The dialogs for a variant's money, other than a home's payment. Each opens when the address names it.
-const props = defineProps<{ plan: Plan; pledges: Pledge[]; payable: Record<string, number> }>()
+// The dialogs for a lift's or an estate's money, other than a home's payment. Each opens when the address names it.
+const props = defineProps<{
+  purpose: Purpose
+  estateId: string
+  pledges: Pledge[]
+  payable: Record<string, number>
+  collections?: Collection[]
+  subsidyFen?: number
+}>()
 const emit = defineEmits<{ changed: [] }>()
-const purpose: Purpose = { type: 'lift', id: props.plan.id! }
 const asked = ref('')
 const voucher = ref<{ pledge: Pledge; kind: 'receipts' | 'refunds' }>()
 const enter = (pledge: Pledge, kind: 'receipts' | 'refunds') => (voucher.value = { pledge, kind })
 defineExpose({ enter })
 
 const subsidy = computed(() => props.pledges.find((p) => p.contributor.type === 'treasury' && p.to_come_fen))
-onAskedForm(['record_expenses', 'pay_refunds', 'new_pledge', 'await_subsidy'], (code) => {
+onAskedForm(MONEY_FORMS, (code) => {
   if (code === 'await_subsidy' && subsidy.value) enter(subsidy.value, 'receipts')
   else asked.value = code
 })
@@ -41,6 +47,7 @@ function closeVoucher(): void {
     v-if="asked === 'record_expenses'"
     :purpose="purpose"
     :payable="payable"
+    :collections="collections"
     @close="asked = ''"
     @stored="emit('changed')"
   />
@@ -48,8 +55,8 @@ function closeVoucher(): void {
   <PledgeForm
     v-else-if="asked"
     :purpose="purpose"
-    :estate-id="plan.estate_id"
-    :subsidy-fen="asked === 'await_subsidy' ? (plan.subsidy_fen ?? 0) : undefined"
+    :estate-id="estateId"
+    :subsidy-fen="asked === 'await_subsidy' ? (subsidyFen ?? 0) : undefined"
     @close="asked = ''"
     @stored="showPledged"
   />
