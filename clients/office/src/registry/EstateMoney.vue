@@ -118,7 +118,6 @@ watch(
 /* The tables need a whole row of the page. */
 .unfolded {
   flex-basis: 100% !important;
-  grid-column: 1 / -1;
 }
 header,
 .halves {

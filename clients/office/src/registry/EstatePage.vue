@@ -196,6 +196,7 @@ const NEW_THINGS = {
 .tiles { display: flex; flex-wrap: wrap; gap: 10px; }
 .tiles:empty { display: none; }
 .tiles > :deep(.card) { flex: 1 1 300px; min-width: 0; margin: 0; padding: 12px 20px; }
+.tiles > .card.estate-money { flex: 2 1 500px; }
 .changes { margin-bottom: 16px; }
 .told a { text-decoration: underline; }
 </style>
