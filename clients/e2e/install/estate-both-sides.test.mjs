@@ -363,8 +363,7 @@ async function askWillingness(owner) {
     await castBallot(owner, 'willingness')
     await bindOthers(vote.scope.id)
   })
-  await doStep('立项', '立项', { 列入哪一年的计划: clock.day().slice(0, 4) })
-  await expectStep('方案', 'write_scheme')
+  await backTo('意愿', 'write_scheme')
   assert.match(await page.getByRole('list', { name: '阶段' }).innerText(), /同意 5\/6 户/)
   assert.doesNotMatch(await page.locator('main').innerText(), /待补|还缺/)
 }
@@ -397,7 +396,7 @@ async function passScheme(owner) {
     assert.doesNotMatch(readPDF(paper), /已落实/)
   }
   await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', '约8,000元'))
-  await doStep('按方案填写台账', '填入台账', { 责任单位: '县住建局', 责任人: '测试' })
+  await doStep('填写责任人', '保存', { 责任单位: '县住建局', 责任人: '测试' })
 }
 
 /** The owner has paid at the counter, and a colleague checks the receipt. */
@@ -419,17 +418,24 @@ async function collectShare(owner) {
   await owner.reads(/8,000/, 'pay')
   await bookPayment()
   await owner.hasNothingToDo()
-  await doStep('确认方案', '确认')
+}
+
+/** Does a step whose button opens a cell of the card 工程. */
+async function fillCell(button, values) {
+  await doStep(button)
+  await page.locator('table input:focus').waitFor()
+  await enter(page.getByRole('table'), values)
+  await page.keyboard.press('Enter')
 }
 
 async function buildAndHandOver() {
   const today = clock.day()
-  await doStep('登记施工单位', '保存', { 施工单位: '测试建筑公司' })
-  await doStep('登记开工日期', '保存', { 开工日期: today })
+  await fillCell('登记施工单位', { 施工单位: '测试建筑公司' })
+  await fillCell('登记开工日期', { 实际开工: today })
   await doStep('登记完工', '保存', { 完工日期: today, 已经核对: true })
-  await doStep('登记验收', '保存', { 验收日期: today, 结论: '合格', 居民参与: '没有居民代表', 验收报告: PICTURE })
-  await doStep('登记上报日期', '保存', { 报县政府办公室日期: today })
-  await doStep('登记移交', '保存', { 移交街道日期: today, 移交记录: PICTURE })
+  const acceptance = { 验收日期: today, 结论: '合格', 验收报告: PICTURE, 报县政府办公室日期: today }
+  await doStep('登记验收和移交', '保存', { ...acceptance, 移交街道日期: today, 移交记录: PICTURE })
+  await doStep('确认验收和移交', '确认')
 }
 
 async function answerSurvey(owner) {

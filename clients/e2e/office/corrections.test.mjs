@@ -5,7 +5,7 @@ import { pressCaseButton } from '../county/steps.mjs'
 import { thisYear } from '../dates.mjs'
 import { answeredCase, ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, chooseInWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
@@ -135,16 +135,16 @@ test('a project gets its right progress, and a step is reopened', async () => {
   await clerk.click(/^更正：.*的进度/)
   await fill(clerk.dialog, { 工程进度: '9', 更正原因: '多写了一个零' })
   await clerk.click('保存更正')
-  await clerk.page.locator('td', { hasText: /^9%$/ }).waitFor()
+  await clerk.page.locator('td .value', { hasText: /^9%$/ }).waitFor()
 
-  const { page, dialog, click, send } = await at('county', path)
-  await click('先行通过')
+  const { page, dialog, send } = await at('county', path)
+  await chooseInWorks(page, '先行通过')
   await fill(dialog, { 先行的理由: '汛期在即' })
   await send('先行通过')
   await page.getByText('县里同意先行').waitFor()
-  await choose(page, '更多', '更正步骤、查看记录')
-  await fill(dialog, { 摸底: '尚未完成', 更正原因: '点错了项目' })
-  await send('保存更正')
+  await chooseInWorks(page, '退回“摸底和意愿”')
+  await fill(dialog, { 退回的理由: '点错了项目' })
+  await send('退回“摸底和意愿”')
   await page.getByText('县里同意先行').waitFor({ state: 'detached' })
   await inspect(page, 'correct-project')
 })

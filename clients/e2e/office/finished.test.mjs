@@ -38,7 +38,7 @@ test('the community enters one estate on its page', async () => {
   await inspect(page, 'finished-after')
 })
 
-test('a mistyped year outlasts a reload, and is corrected on the project page', async (t) => {
+test('a mistyped year outlasts a reload, and is corrected in the card 工程', async (t) => {
   const estate = await makeEstate(street, '错年')
   const { page, dialog, click, send } = await at('community', '/estates/' + estate.id)
   await page.getByRole('link', { name: '早已完工' }).click()
@@ -52,12 +52,12 @@ test('a mistyped year outlasts a reload, and is corrected on the project page', 
 
   const { project_id: id } = await ask('GET', `/staff/estates/${estate.id}/way`, undefined, street)
   await at('community', '/projects/' + id)
-  await click('更正日期')
+  await click(/^实际验收/)
   await typeDays(dialog, estate)
   await inspect(page, 'finished-correct')
   await send('保存')
-  await page.getByRole('heading', { name: '2025年老旧小区改造项目' }).waitFor()
-  await page.getByRole('row', { name: /^工程.*未填/ }).waitFor()
+  await page.getByText('2025 年度').waitFor()
+  await page.getByRole('button', { name: '工程进度：未填' }).waitFor()
   assert.equal(await page.getByText(/验收未通过|0\.00%/).count(), 0)
   await inspect(page, 'finished-project')
 

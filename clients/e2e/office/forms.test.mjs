@@ -9,7 +9,7 @@ import { findViolations } from '../axe.mjs'
 import { BASE, launch } from '../browser.mjs'
 import { dayAhead, today } from '../dates.mjs'
 import { openDesk, showPage } from './desk.mjs'
-import { openMenu } from './menus.mjs'
+import { chooseInWorks, findWorks, openMenu } from './menus.mjs'
 import { call, logIn, showRanks } from './staff.mjs'
 
 const PICTURE = { name: '照片.png', mimeType: 'image/png', buffer: Buffer.from('iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAQAAAC1HAwCAAAAC0lEQVR42mNk+A8AAQUBAScY42YAAAAASUVORK5CYII=', 'base64') }
@@ -55,8 +55,9 @@ after(async () => (await launched).close())
 async function fill(dialog, values) {
   for (const [label, value] of Object.entries(values)) {
     const field = dialog.getByLabel(label).first()
-    const [tag, type] = await field.evaluate((e) => [e.tagName, e.type])
+    const [tag, type] = await field.evaluate((e) => [e.tagName, e.type ?? e.getAttribute('role')])
     if (type === 'file') await field.setInputFiles(value)
+    else if (type === 'radiogroup') await field.getByRole('radio', { name: value }).click()
     else if (type === 'checkbox') await field.check()
     else if (tag === 'SELECT') await field.selectOption(value)
     else await field.fill(value)
@@ -117,12 +118,12 @@ const FORMS = [
   ['street', '/estates/:estate', '修改年份', {}, '保存'],
   ['street', '/estates/:estate', '登记业委会、自治小组', { 种类: 'group', 人数: '5', 名称: '测试自治小组', 成立日期: today }, '登记', '测试自治小组'],
   ['street', '/estates/:estate', '登记管理方式', { 方式: 'self', 居民一年共交: '24,000' }, '登记', '居民自治管理，'],
-  ['street', '/projects/:project', '修改台账', { 监理单位: '测试监理公司' }, '保存'],
+  ['street', '/projects/:project', '改造内容和其他信息', { 监理单位: '测试监理公司' }, '保存'],
   ['street', '/projects/:project', '上传材料', { 名称: '测试材料' }, '上传', '测试材料'],
-  ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', 工程款已付: '30' }, '上传', '42.00%'],
-  ['street', '/projects/:project', '写一天的安排', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
+  ['street', '/projects/:project', '上传进度', { '工程做到（%）': '42', 工程款已付: '30' }, '上传', '42%'],
+  ['street', '/projects/:project', '这几天施工', { '做什么，居民要注意什么': '测试停水' }, '告诉居民', '测试停水'],
   ['county', '/projects/:project', '先行通过', {}, '先行通过', WORDS],
-  ['street', '/projects/:project', '登记验收和移交', { 验收日期: today, 结论: 'qualified', 接收人: '测试接收人' }, '保存'],
+  ['street', '/projects/:project', /^实际验收/, { 验收日期: today, 结论: '合格', 接收人: '测试接收人' }, '保存'],
   ['street', '/schemes/:scheme', '撤回', {}, '撤回'],
   ['street', '/funds/lift/:lift', '登记支出', { '金额': '12.50', 发票或者流水号: '测试-支出' }, '登记'],
   ['street', '/funds/lift/:lift', /^冲销 /, {}, '冲销'],
@@ -165,8 +166,9 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     const dialog = page.getByRole('dialog').first() // over which one may have to log in again
 
     const isInMenu = !(await button.isVisible())
+    const place = path.startsWith('/projects/') ? findWorks(page) : page.locator('main')
     async function openByKey() {
-      if (isInMenu) await openMenu(page, '更多')
+      if (isInMenu) await openMenu(page, '更多', place)
       await button.focus()
       await page.keyboard.press('Enter')
     }
@@ -179,7 +181,7 @@ for (const [role, path, opener, values, deed, shown] of FORMS) {
     assert.ok(await dialog.evaluate((d) => d.contains(document.activeElement)), 'the focus is in the dialog')
     await page.keyboard.press('Escape')
     await dialog.waitFor({ state: 'detached' })
-    const origin = isInMenu ? page.locator('main .menu-button > button').filter({ hasText: '更多' }).first() : button
+    const origin = isInMenu ? place.locator('.menu-button > button').filter({ hasText: '更多' }).first() : button
     assert.ok(await origin.evaluate((b) => b === document.activeElement), 'the focus is where it was')
 
     await openByKey()
@@ -225,6 +227,7 @@ for (const [role, path, opener, values, deed] of PAGES) {
     await page.reload()
     await page.locator('main h1').waitFor()
     await seen.settled()
+    if (opener === '登记问题') await chooseInWorks(page, '问题整改')
     const form = page.locator('main')
     if (opener) await form.getByRole('button', { name: opener }).first().click()
     await fill(form, values)
@@ -260,12 +263,13 @@ test('the ledger of projects that was taken out comes in again, with nothing cha
 test('what is wrong on a site is noted, and closed when it is mended', async () => {
   const { page } = people.street
   await page.goto(`${BASE}/office/#/projects/${ids.project}`)
+  await chooseInWorks(page, '问题整改')
   await page.getByRole('button', { name: '登记问题' }).click()
   await page.getByLabel('问题描述').fill('测试问题')
   await page.getByLabel('整改单位').fill('施工单位')
   await page.getByLabel('完成期限').fill(LATER)
   await page.getByRole('button', { name: '保存' }).click()
-  const problem = page.locator('section div').filter({ hasText: /^测试问题/ })
-  await problem.getByRole('button', { name: '整改完成' }).click()
-  await problem.waitFor({ state: 'detached' })
+  const problem = findWorks(page).locator('.line').filter({ hasText: '测试问题' })
+  await problem.getByRole('button', { name: '登记已整改' }).click()
+  await problem.getByText('已整改', { exact: true }).waitFor()
 })

@@ -5,7 +5,7 @@ import { pressCaseButton } from '../county/steps.mjs'
 import { thisYear } from '../dates.mjs'
 import { chooseForMoney } from './cash.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, chooseInWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { makeEstate } from './tasks.mjs'
 
@@ -43,8 +43,8 @@ const ledger = '/funds/estate/' + estate.id
 for (const [path, button, personal] of [
   ['/assessments/meetings', '登记联席会议', /参加的单位/],
   ['/assessments/visits', '登记督查'],
-  [project, '修改台账', /责任人|电话/],
-  [project, '节点日期'],
+  [project, '改造内容和其他信息', /责任人|电话/],
+  [project, '立项、批复和招标日期'],
   [project, '上传进度'],
   [complaint, '登记一次调解', /参加人/],
   [complaint, /^更正：/, /姓名|电话/],
@@ -61,7 +61,8 @@ for (const [path, button, personal] of [
         return chooseForMoney(page, '登记收支', button)
       }
       if (path === complaint && button instanceof RegExp) return pressCaseButton(page, '更正')
-      return ['修改台账', '登记管理方式'].includes(button) ? choose(page, '更多', button) : click(button)
+      if (path === project && button !== '上传进度') return chooseInWorks(page, button)
+      return button === '登记管理方式' ? choose(page, '更多', button) : click(button)
     }
     await openForm()
     await dialog.waitFor()

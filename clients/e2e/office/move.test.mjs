@@ -2,7 +2,7 @@
 import { test } from 'node:test'
 import { bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose } from './menus.mjs'
+import { choose, findWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -10,7 +10,8 @@ const at = deskOf('street')
 
 /** Fills the form behind a button, reads the consequences and confirms them. */
 async function record({ page, dialog, click, send }, button, values, consequence, picture) {
-  await (button === '撤回' ? click(button) : choose(page, '更多', button))
+  if (button === '撤回') await click(button)
+  else await choose(page, '更多', button, button === '终止项目' ? findWorks(page) : undefined)
   await fill(dialog, { ...values, 理由: '街道办事处会议决定' })
   await click('查看影响')
   await dialog.getByText(consequence).waitFor()

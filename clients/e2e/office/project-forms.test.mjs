@@ -1,8 +1,9 @@
-// The forms of an estate's steps from 摸底 to 评估, and the project's page with the estate's stages.
+// The forms of an estate's steps from 摸底 to 评估, and its card 工程.
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
+import { chooseInWorks, findWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inDays, inspect, makeEstate, PICTURE, today } from './tasks.mjs'
 
@@ -20,15 +21,21 @@ const readStage = (page) => page.locator('[aria-current=step]').innerText()
 const hasFocus = (field) => field.evaluate((element) => element === globalThis.document.activeElement)
 
 /** Opens the form of the next step, which must have the cursor in the first of the given fields, and sends it. */
-async function doStep({ page, dialog, send }, code, values, deed, offer) {
+async function doStep({ page, dialog, send }, code, values, deed) {
   await pressNext(page, code)
   await dialog.waitFor()
   assert.ok(await hasFocus(dialog.getByLabel(Object.keys(values)[0])), `the cursor of ${code}`)
   await fill(dialog, values)
-  if (offer) await dialog.getByLabel(offer).waitFor()
-  else assert.equal(await dialog.getByLabel(/同时确认/).count(), 0)
   await inspect(page, 'step-' + code)
   await send(deed)
+}
+
+/** Opens the cell of the next step, which must have the cursor, and saves it. */
+async function fillCell({ page }, code, label, value) {
+  await pressNext(page, code)
+  await findWorks(page).getByLabel(label, { exact: true }).and(page.locator(':focus')).fill(value)
+  await inspect(page, 'step-' + code)
+  await page.keyboard.press('Enter')
 }
 
 /** Publishes a vote of the estate, in which every home agrees on paper, and seals it. */
@@ -64,13 +71,12 @@ test('the findings name the answer that stands against an estate', async () => {
   await page.locator('[data-step=ask_willingness]').waitFor()
 })
 
-test('立项 on an eligible, willing estate leads to the scheme, on both pages', async () => {
+test('a project that is opened by hand leads to the scheme, also from its old address', async () => {
   const scope = { type: 'estate', id: estate.id }
   await pass((await post('/motions', { scope, kind: 'willingness', title: '意愿', text: '是否同意？', ...time })).id)
   const { page, dialog, send } = await at('street', `/estates/${estate.id}?do=open_project`)
   await fill(dialog, { 列入哪一年的计划: String(thisYear) })
-  assert.ok(await dialog.getByLabel('同时确认摸底和意愿').isChecked())
-  await send('立项')
+  await send('保存')
   await page.locator('[data-step=write_scheme]').waitFor()
 
   path = '/projects/' + (await call(token, 'GET', `/estates/${estate.id}/way`)).project_id
@@ -81,7 +87,7 @@ test('立项 on an eligible, willing estate leads to the scheme, on both pages',
   await inspect(page, 'step-project')
 })
 
-test('the ledger is filled from the scheme together with who is responsible', async () => {
+test('the ledger is filled from the scheme, and asks only who is responsible', async () => {
   const scheme = await post('/schemes', {
     scope: { type: 'estate', id: estate.id },
     title: '改造方案',
@@ -94,32 +100,35 @@ test('the ledger is filled from the scheme together with who is responsible', as
   const { publicity } = await post(`/schemes/${scheme.id}/publish`)
   await post(`/notices/${publicity.notice_id}/withdraw`, { reason: '稍后公示' })
   await pass((await post(`/schemes/${scheme.id}/motion`, { kind: 'ordinary', ...time })).id)
-  const { dialog, send } = await at('street', path + '?do=fill_ledger')
+  const { dialog, send } = await at('street', path + '?do=responsible')
   await fill(dialog, { 责任单位: '县住建局', 责任人: '测试' })
-  assert.equal(await dialog.getByLabel(/同时确认/).count(), 0, 'the publicity is still lacking')
-  await send('填入台账')
+  await send('保存')
   const stored = await call(token, 'GET', path)
   assert.deepEqual([stored.total_fen, stored.responsible_person], [3_000_000, '测试'])
-  assert.deepEqual(stored.completion.awaits, ['publicity'])
+  assert.deepEqual(stored.steps[1].missing.map((gap) => gap.code), ['publicity'])
 })
 
 test('the county reads what is lacking, and lets it pass', async () => {
   const { page, dialog, click, send } = await at('county', path)
-  await page.getByRole('region', { name: '还缺' }).getByText('改造方案尚未公示').waitFor()
+  await chooseInWorks(page, '项目详情')
+  await dialog.getByText('改造方案尚未公示').waitFor()
+  await inspect(page, 'step-facts')
+  await click('关闭')
+  assert.equal(await findWorks(page).locator('td button:enabled').count(), 0)
   await page.getByText('计划2020年3月1日开工，已超期').waitFor()
-  await click('先行通过')
+  await chooseInWorks(page, '先行通过')
   await fill(dialog, { 先行的理由: '汛期在即' })
   await send('先行通过')
   await page.locator('[data-step=contractor]').waitFor()
   await inspect(page, 'step-county')
 })
 
-test('the works take three short forms without the county’s files, and a completion that fails loses nothing', async () => {
+test('the works take two cells and a short form, without the county’s files', async () => {
   const desk = await at('street', path)
-  const { page, dialog, click, send } = desk
+  const { page, dialog, send } = desk
   await page.getByRole('region', { name: '还缺' }).getByText('尚无施工图预算评审的材料').waitFor()
-  await doStep(desk, 'contractor', { 施工单位: '测试建筑公司' }, '保存')
-  await doStep(desk, 'started', { 开工日期: today }, '保存')
+  await fillCell(desk, 'contractor', '施工单位', '测试建筑公司')
+  await fillCell(desk, 'started', '实际开工', today)
 
   await pressNext(page, 'finished')
   assert.equal(await dialog.getByLabel('计划 120').inputValue(), '120')
@@ -127,34 +136,47 @@ test('the works take three short forms without the county’s files, and a compl
   assert.equal(await dialog.locator('input:invalid').count(), 1, 'the quantities are not confirmed yet')
   await fill(dialog, { 已经核对: true })
   await inspect(page, 'step-finished')
-  await page.route('**/complete', (route) => route.abort('internetdisconnected'), { times: 1 })
-  await click('保存')
-  await dialog.getByText('未能确认完成').waitFor()
-  await dialog.getByText('填写的内容已保存').waitFor()
-  await send('再次确认')
+  await send('保存')
   await page.locator('[data-step=accepted]').waitFor()
   const { step, works, works_done_bp: progress, paid_bp: paid } = await call(token, 'GET', path)
   assert.deepEqual([step, works[0].done_hundredths, progress, paid], ['acceptance', 11_800, 10_000, 8500])
   assert.equal((await call(token, 'GET', path + '/reports')).total, 1)
 })
 
-test('the acceptance presets nothing, and a step that was left open is confirmed with one click', async () => {
+test('a step that the street sends back waits for the street', async () => {
+  const { page, dialog, send } = await at('street', path)
+  await chooseInWorks(page, '退回“施工”')
+  await fill(dialog, { 退回的理由: '屋面没有做完' })
+  await inspect(page, 'step-send-back')
+  await send('退回“施工”')
+  await page.locator('[data-step=complete_step]').getByText('屋面没有做完').waitFor()
+  await pressNext(page, 'complete_step')
+  await send('确认')
+  await page.locator('[data-step=accepted]').waitFor()
+})
+
+test('the acceptance presets nothing, its form is filled in as things happen, and the street takes over', async () => {
   const desk = await at('street', path)
   const { page, dialog, click, send } = desk
   await pressNext(page, 'accepted')
-  assert.equal(await dialog.locator('select:invalid').count(), 2, 'the result and the residents’ part')
+  await dialog.waitFor()
+  assert.equal(await dialog.getByRole('radio', { checked: true }).count(), 0)
+  assert.equal(await dialog.getByLabel('居民参与').inputValue(), 'unchanged')
   await click('返回')
-  const acceptance = { 验收日期: today, 结论: '合格', 居民参与: '没有居民代表', 验收报告: PICTURE }
-  await doStep(desk, 'accepted', acceptance, '保存')
-  await doStep(desk, 'reported', { 报县政府办公室日期: today }, '保存')
-  const handover = { 移交街道日期: today, 移交记录: PICTURE, 同时确认验收和移交: false }
-  await doStep(desk, 'handover', handover, '保存', '同时确认验收和移交')
+  await doStep(desk, 'accepted', { 验收日期: today, 结论: '合格', 验收报告: PICTURE }, '保存')
+  for (const [code, values] of Object.entries({
+    reported: { 报县政府办公室日期: today },
+    handover: { 移交街道日期: today, 移交记录: PICTURE },
+  })) {
+    await pressNext(page, code)
+    await fill(dialog, values)
+    await send('保存')
+  }
   await page.locator('[data-step=complete_step]').waitFor()
 
   await at('street', '/estates/' + estate.id)
   await pressNext(page, 'complete_step')
   await send('确认')
-  await page.waitForURL(/estates/)
   await page.locator('[data-step=satisfaction]').waitFor()
 })
 

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { dayAhead, thisYear } from '../dates.mjs'
 import { ask, bind, makePerson, phone } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
-import { choose, openMainMenu, openMenu } from './menus.mjs'
+import { choose, chooseInWorks, openMainMenu, openMenu } from './menus.mjs'
 import { call, logIn, showRanks } from './staff.mjs'
 import { choosePublicity, download, fill, inDays, inspect, makeEstate, openPicture, PICTURE, today } from './tasks.mjs'
 
@@ -179,7 +179,7 @@ test('the progress reports of a project are listed, the latest first', async () 
   const { id } = (await get('/projects')).items.find((project) => project.name.startsWith('纺织厂宿舍'))
   await post(`/projects/${id}/reports`, { on: today, works_done_bp: 9_925, paid_bp: 5_000, text: '屋面完工' })
   const { dialog, click } = await at('street', '/projects/' + id)
-  await click('进度记录')
+  await click(/^进度记录/)
   assert.match(await dialog.getByRole('listitem').first().innerText(), /工程 99\.25%.*屋面完工/s)
 })
 
@@ -188,7 +188,7 @@ test('a named department enters papers and the acceptance, and the street the re
   const terms = { batch_year: thisYear, works_done_bp: 10_000, dates: { finished: { actual: today } } }
   const { id } = await post('/projects', { estate_id: site.id, ...terms })
   const street = await at('street', '/projects/' + id)
-  await street.click('指定参与部门')
+  await chooseInWorks(street.page, '参与部门')
   await fill(street.dialog, { 县水务局: true })
   await inspect(street.page, 'project-departments')
   await street.send('保存')
@@ -197,21 +197,33 @@ test('a named department enters papers and the acceptance, and the street the re
   await department.page.getByRole('row', { name: site.name }).getByRole('link', { name: '去办理：组织验收' }).click()
   await fill(department.dialog, { 验收日期: today, 结论: '整改' })
   await department.send('保存')
-  await department.click('填写：尚未上传验收报告')
-  await fill(department.dialog, { 文件: PICTURE })
+  await department.click('上传材料')
+  await fill(department.dialog, { 材料类型: '验收报告', 文件: PICTURE })
   await department.send('上传')
+  await department.click('全部 1 份')
   await department.page.getByText('仅街道和社区').waitFor()
 
   await at('street', '/projects/' + id)
-  await street.click('登记验收和移交')
+  await street.click(/^实际验收/)
+  await street.dialog.getByText('居民代表和验收意见').click()
   await fill(street.dialog, { 居民参与: '有居民代表', 代表姓名: '测试甲，测试乙', 总体意见: '不满意' })
   await inspect(street.page, 'project-representatives')
   await street.send('保存')
-  await street.page.getByText('测试甲、测试乙').waitFor()
+  await street.page.getByText('2位居民代表').waitFor()
+  await chooseInWorks(street.page, '项目详情')
+  await street.dialog.getByText('测试甲、测试乙').waitFor()
 
   const summary = /2位居民代表参加了.*不满意/
-  await at('department', '/projects/' + id)
+  const refused = []
+  department.page.on('response', (answer) => answer.status() === 403 && refused.push(answer.url()))
+  await at('department', '/estates/' + site.id)
   await department.page.getByText(summary).waitFor()
+  await department.seen.settled()
+  await inspect(department.page, 'project-department')
+  assert.equal(await department.page.locator('main .card').count(), 1)
+  assert.deepEqual(refused, [])
+  await chooseInWorks(department.page, '项目详情')
+  await department.dialog.getByText(summary).waitFor()
   assert.equal(await department.page.getByText('测试甲').count(), 0)
   const openid = makePerson()
   await bind(openid, site.homes[0].id)
@@ -227,7 +239,7 @@ test('the handover is added to an acceptance, which keeps its dates', async () =
   const acceptance = { on: dates.accepted.actual, result: 'qualified', reported_on }
   await call(token, 'PUT', `/projects/${id}/acceptance`, acceptance)
   const { page, dialog, send } = await at('street', '/projects/' + id)
-  await page.getByRole('button', { name: /^填写：.*移交街道/ }).click()
+  await page.getByRole('button', { name: '实际移交：未填' }).click()
   await fill(dialog, { 移交街道日期: dates.handed_over.actual, 接收人: '测试接收人' })
   await send('保存')
   const stored = await get('/projects/' + id)
@@ -237,14 +249,14 @@ test('the handover is added to an acceptance, which keeps its dates', async () =
 
 test('a project gets its dates, and one made in error is withdrawn', async () => {
   const { id } = await post('/projects', { estate_id: estate.id, batch_year: thisYear, override_reason: '测试' })
-  const { page, dialog, click, send } = await at('street', '/projects/' + id)
-  await click('节点日期')
+  const { page, dialog, send } = await at('street', '/projects/' + id)
+  await chooseInWorks(page, '立项、批复和招标日期')
   const planned = dayAhead(60)
   await fill(dialog, { 计划立项: planned })
   await send('保存')
   assert.equal((await get('/projects/' + id)).dates.set_up.planned, planned)
   await inspect(page, 'project')
-  await choose(page, '更多', '撤回项目')
+  await chooseInWorks(page, '撤回项目')
   await fill(dialog, { 撤回原因: '选错小区' })
   await send('撤回项目')
   await assert.rejects(get('/projects/' + id), /404/)

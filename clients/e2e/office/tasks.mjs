@@ -96,8 +96,9 @@ export async function openPicture(page, button) {
 export async function fill(form, values) {
   for (const [label, value] of Object.entries(values)) {
     const field = form.getByLabel(label).last()
-    const type = await field.evaluate((element) => element.type)
+    const type = await field.evaluate((element) => element.type ?? element.getAttribute('role'))
     if (type === 'file') await field.setInputFiles(value)
+    else if (type === 'radiogroup') await field.getByRole('radio', { name: value }).click()
     else if (type === 'checkbox') await field.setChecked(value)
     else if (type !== 'select-one') await field.fill(value)
     else {

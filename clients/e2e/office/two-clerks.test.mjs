@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { dayAhead, thisYear } from '../dates.mjs'
 import { passedLift } from '../phone/settled-lift.mjs'
 import { deskOf } from './desk.mjs'
+import { chooseInWorks, findWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate, today } from './tasks.mjs'
 
@@ -24,8 +25,7 @@ async function makeProject() {
 
 async function openLedger(role, path) {
   const clerk = await at(role, path)
-  await clerk.page.locator('main').getByRole('button', { name: '更多' }).click()
-  await clerk.page.getByText('修改台账', { exact: true }).click()
+  await chooseInWorks(clerk.page, '改造内容和其他信息')
   await clerk.dialog.waitFor()
   return clerk
 }
@@ -53,7 +53,7 @@ test('changes of different fields both stand after one more press', async () => 
     `${colleagueName}刚才改了：施工单位 一建 → 二建；工程进度 20% → 60%。您改的「监理单位」还在，可以直接保存`,
   )
   assert.equal(await valueOf(clerk, '施工单位'), '二建')
-  await clerk.page.getByText('二建施工').waitFor() // the page behind the form
+  await clerk.page.locator('td', { hasText: '二建' }).waitFor() // the page behind the form
   await inspect(clerk.page, 'two-clerks-different')
   await clerk.send('保存')
   const { supervisor, contractor, works_done_bp: progress, works } = await call(token, 'GET', path)
@@ -83,6 +83,39 @@ test('of the same field she sees both values, and must choose', async () => {
   await clerk.send('保存')
   const { supervisor, contractor } = await call(token, 'GET', path)
   assert.deepEqual([supervisor, contractor], ['正平监理公司', '二建'])
+})
+
+test('a cell keeps its typing when a colleague was first, and offers both values of the same cell', async () => {
+  const path = await makeProject()
+  const { page, click } = await at('street', path)
+  const works = findWorks(page)
+  async function type(cell, words) {
+    await click(new RegExp('^' + cell))
+    await works.getByLabel(cell, { exact: true }).fill(words)
+  }
+  await type('监理单位', '正平监理公司')
+  await call(token, 'POST', path + '/reports', { on: today, works_done_bp: 6000 })
+  await page.keyboard.press('Enter')
+  await works.getByText('工程进度 20% → 60%').waitFor()
+  await works.locator('.theirs', { hasText: '60%' }).waitFor()
+  await inspect(page, 'two-clerks-cell')
+  await click('保存')
+  await works.getByRole('button', { name: '监理单位：正平监理公司' }).waitFor()
+
+  await type('计划完工', dayAhead(30))
+  await type('付款进度', '30') // which saves the cell before it
+  await call(token, 'POST', path + '/reports', { on: today, works_done_bp: 6000, paid_bp: 2500 })
+  await page.keyboard.press('Enter')
+  await click('用我填的')
+  await click('保存')
+  await works.getByRole('button', { name: '付款进度：30%' }).waitFor()
+  await type('施工单位', '不保存')
+  await page.keyboard.press('Escape')
+  const { supervisor, contractor, works_done_bp: progress, paid_bp: paid, dates } = await call(token, 'GET', path)
+  assert.deepEqual(
+    [supervisor, contractor, progress, paid, dates.finished.planned],
+    ['正平监理公司', '一建', 6000, 3000, dayAhead(30)],
+  )
 })
 
 test('a report with an old figure does not take the progress back', async () => {

@@ -4,6 +4,7 @@ import { test } from 'node:test'
 import { thisYear } from '../dates.mjs'
 import { ask, bind, makePerson } from '../phone/world.mjs'
 import { deskOf } from './desk.mjs'
+import { chooseInWorks } from './menus.mjs'
 import { call, logIn } from './staff.mjs'
 import { fill, inspect, makeEstate } from './tasks.mjs'
 
@@ -23,7 +24,7 @@ test('a work day is entered and cancelled, and a tenant has one message of it', 
     return items.filter((m) => m.kind === 'work_day').map((m) => m.text.split(estate.name)[1])
   }
 
-  await click('写一天的安排')
+  await chooseInWorks(page, '这几天施工')
   await fill(dialog, { 哪一栋: '整个小区', 做什么: '8点至18点停水' })
   await send('告诉居民')
   assert.deepEqual(await readInbox(), ['施工：8点至18点停水'])

@@ -180,7 +180,7 @@ test("an owner's objection holds last year's vote until two people have answered
   await answer(street, '：拟答复')
   await answer(await at('community', new URL(street.page.url()).hash.slice(1)), '已答复')
   await at('street', address)
-  await street.page.getByText('下一步：立项').waitFor()
+  await street.page.getByText('下一步：编制改造方案').waitFor()
   await owner.begin('去说一声', 'answered')
 })
 

@@ -6,7 +6,7 @@ import { BASE } from '../browser.mjs'
 import { dayAhead, thisYear, today } from '../dates.mjs'
 import { openOwner } from '../install/owner.mjs'
 import { deskOf } from '../office/desk.mjs'
-import { choose } from '../office/menus.mjs'
+import { chooseInWorks } from '../office/menus.mjs'
 import { download, fill, inspect } from '../office/tasks.mjs'
 import { asClerk, residentOf } from '../phone/renewal-world.mjs'
 import { office } from '../phone/world.mjs'
@@ -71,7 +71,7 @@ test('a ledger with one number for thirty estates makes a zone, whose sum counts
   await page.getByRole('row', { name: '河东片区' }).getByRole('link').first().waitFor()
   await at('street', '/projects')
   await page.getByRole('link', { name: '河东片区' }).first().click()
-  await choose(page, '更多', '片区')
+  await chooseInWorks(page, '片区')
   await fill(dialog, { 中央: '900万' })
   await inspect(page, 'zone-form')
   await send('保存')

@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { describeReceived } from '../funds/takings'
 import ModalDialog from '../parts/ModalDialog.vue'
-import { CODES, count, fullDay, homeArea, yuan } from '../words'
+import { count, fullDay, homeArea, yuan } from '../words'
 import type { Project } from './writes'
 
 // 项目详情: what the ledger holds of a project beside its card, and what each of its steps lacks.
@@ -24,14 +24,12 @@ function describeGaps({ missing, optional = [] }: NonNullable<Project['steps']>[
 
 const facts = computed(() => {
   const p = props.project
-  const shared = Object.entries(p.zone_budget?.money_fen ?? {})
   const all = [
     ['项目编号', p.number],
     ['规模', `${p.buildings} 栋 ${count(p.households)} 户 ${homeArea(p.area_m2)}`],
     ['代建单位', p.party_name],
     ['总投资', p.total_fen ? yuan(p.total_fen) + ' 元' : '未填'],
     ...p.money_groups.map((group) => [group.name, describeMoney(group)]),
-    ['片区共用', shared.map(([source, fen]) => `${CODES.invested_source[source]} ${yuan(fen)} 元`).join('\n')],
     ['验收意见', p.opinion],
     ['居民参与', p.representatives?.summary ?? (p.result && '未登记，由街道或社区补登')],
     ['代表姓名', p.representatives?.names?.join('、')],

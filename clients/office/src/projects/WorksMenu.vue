@@ -48,10 +48,23 @@ onAskedForm(
 )
 
 const step = computed(() => props.project.steps?.find(({ status }) => status === 'open'))
-const stepName = computed(() => props.project.way?.step_names[props.project.step])
-async function complete(passReason?: string): Promise<void> {
-  const request = { params: { path: { ...params.path, step: step.value!.step } }, body: { pass_reason: passReason } }
-  await want(api.POST('/api/v1/staff/projects/{id}/steps/{step}/complete', request))
+const nameStep = (code: string) => props.project.way?.step_names[code]
+
+// What awaits the street may lie beyond the open step, which is then completed with it.
+const ready = computed(() => {
+  const { completion } = props.project
+  if (completion && !completion.awaits.length) return completion.step
+  return can('complete') ? step.value?.step : undefined
+})
+function complete(step: NonNullable<typeof ready.value>, passReason?: string): Promise<unknown> {
+  const request = { params: { path: { ...params.path, step } }, body: { pass_reason: passReason } }
+  return want(api.POST('/api/v1/staff/projects/{id}/steps/{step}/complete', request))
+}
+
+const lastDone = computed(() => props.project.steps?.filter(({ status }) => status === 'done').pop()?.step)
+function sendBack(reason: string): Promise<unknown> {
+  const body = { values: { [lastDone.value!]: 'open' }, reason }
+  return want(api.POST('/api/v1/staff/projects/{id}/corrections', { params, body }))
 }
 
 async function withdraw(reason: string): Promise<void> {
@@ -90,15 +103,19 @@ const prints = computed(() => {
     <ProjectZone v-if="can('edit')" :project="project" />
     <button v-if="can('correct_finished')" @click="ask('acceptance')">登记验收和移交</button>
     <button @click="ask('facts')">项目详情</button>
-    <button v-if="can('complete')" @click="ask('complete_step')">确认完成“{{ stepName }}”</button>
+    <!-- The county has no act that completes a step, and can only let the open one pass. -->
+    <button v-if="ready && !can('edit')" @click="ask('complete_step')">确认完成“{{ nameStep(ready) }}”</button>
     <DeedButton
       v-if="can('pass') && step"
       words="先行通过"
       title="材料没有齐，先行通过？"
       reason="先行的理由，会一直留在项目上"
-      :run="complete"
+      :run="(reason) => complete(step!.step, reason)"
     >
-      “{{ stepName }}”还差 {{ step.missing.length }} 项：{{ step.missing.map(({ message }) => message).join('；') }}。
+      “{{ nameStep(step.step) }}”还差 {{ step.missing.length }} 项：{{ step.missing.map(({ message }) => message).join('；') }}。
+    </DeedButton>
+    <DeedButton v-if="can('send_back') && lastDone" :words="`退回“${nameStep(lastDone)}”`" title="退回这一步？" reason="退回的理由，社区能看到" :run="sendBack">
+      已登记的内容保留。退回以后，这一步不再自动完成，须由街道重新确认。
     </DeedButton>
     <CorrectButton :id="project.id" of="projects" :name="project.name" words="更正记录" />
     <DeedButton v-if="can('withdraw')" words="撤回项目" title="撤回这个项目？" reason="撤回原因" :run="withdraw">
@@ -123,12 +140,12 @@ const prints = computed(() => {
     @close="close"
   />
   <FormDialog
-    v-if="asked === 'complete_step' && can('complete')"
-    :title="`确认完成“${stepName}”`"
+    v-if="asked === 'complete_step' && ready"
+    :title="`确认完成“${nameStep(ready)}”`"
     deed="确认"
-    :run="() => complete()"
+    :run="() => complete(ready!)"
     @close="close"
   >
-    <p class="w">{{ project.estate }}在“{{ stepName }}”需要的条件已经齐备。确认有误的，可以在工程的“更多”中退回。</p>
+    <p class="w">{{ project.estate }}在“{{ nameStep(ready) }}”需要的条件已经齐备。确认有误的，可以在工程的“更多”中退回。</p>
   </FormDialog>
 </template>

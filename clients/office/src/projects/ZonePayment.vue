@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import { want } from '../api/client'
 import FormButton from '../parts/FormButton.vue'
-import { fullDay, yuan } from '../words'
+import { CODES, fullDay, yuan } from '../words'
 import { useProjectEdit } from './edit'
 import { toBasisPoints, toParams, type Project } from './writes'
 
@@ -22,12 +22,15 @@ async function store(): Promise<void> {
 </script>
 
 <template>
-  <div class="line" role="group" aria-label="片区">
+  <section class="line" aria-label="片区">
     <span class="soft">片区</span>
     <p>
       {{ project.zone }}，{{ project.zone_projects }} 个小区。
       <template v-if="payment">
         共用总投资 {{ yuan(project.zone_budget!.total_fen) }} 元，没有分到各小区。
+        <span v-for="(fen, source) in project.zone_budget!.money_fen" :key="source" class="soft">
+          {{ CODES.invested_source[source] }} {{ yuan(fen) }} 元；
+        </span>
         <template v-if="payment.paid_bp === null">
           支付进度<b class="late">未填</b>：各小区的付款进度不同或者未填，月报还没有计入这笔投资。
         </template>
@@ -58,5 +61,5 @@ async function store(): Promise<void> {
       </p>
     </FormButton>
     <span v-else-if="payment?.paid_bp === null || payment?.stale" class="soft">由街道填写</span>
-  </div>
+  </section>
 </template>
