@@ -122,7 +122,9 @@ async function pass(id, whileRunning) {
     if (check === 'double') await street('POST', ballot + '/confirm', {})
   }
   await clerk('POST', `/motions/${id}/close`, { reason: '全部收回' })
-  await clerk('POST', `/motions/${id}/post-result`, {})
+  const result = { kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: estate }
+  const notice = await clerk('POST', '/notices', { ...result, publicity_days: 7, title: '结果公示', body: '全部同意。' })
+  await clerk('POST', `/notices/${notice.id}/publish`, {})
 }
 
 async function passPoll() {

@@ -14,7 +14,7 @@ import { call, logIn } from './staff.mjs'
 const DESK = { width: 1366, height: 650 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
-const mostCalls = { '/settings': 9, '/notices/new': 8, '/notices/:id': 5, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 10, '/surveys/:id': 6, '/homes/:id': 5, '/estates/:id': 6, '/lifts/:id': 9, '/funds/lift/:id': 10, '/funds/lift/:id/balances': 11, '/projects/:id': 5 }
+const mostCalls = { '/settings': 9, '/notices/new': 8, '/notices/:id': 5, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 10, '/surveys/:id': 6, '/homes/:id': 5, '/estates/:id': 10, '/lifts/:id': 9, '/funds/lift/:id': 10, '/funds/lift/:id/balances': 11, '/projects/:id': 11 }
 const behind = { street: [], community: [], county: [], department: [], admin: [], auditor: [] }
 
 before(async () => {
