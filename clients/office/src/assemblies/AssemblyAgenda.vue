@@ -77,7 +77,6 @@ async function withdraw(reason: string) {
 <style scoped>
 summary {
   padding: 3px 0;
-  cursor: pointer;
 }
 .text {
   margin: 4px 0;

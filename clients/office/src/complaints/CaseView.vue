@@ -197,7 +197,6 @@ async function changed() {
 .related, .told { margin-bottom: 12px; }
 .related { display: flex; flex-wrap: wrap; gap: 14px; }
 .history-head { display: flex; align-items: baseline; justify-content: space-between; }
-summary { cursor: pointer; }
 .related a { color: var(--brand); text-decoration: underline; }
 .said { white-space: pre-wrap; overflow-wrap: anywhere; }
 h3 { font-size: 14px; margin: 14px 0 6px; }

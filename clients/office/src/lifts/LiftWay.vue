@@ -38,7 +38,7 @@ function leadOn(): void {
 </script>
 
 <template>
-  <section v-if="way.stage === 'given_up'" class="card ended">
+  <section v-if="way.stage === 'given_up'" class="card one-line ended">
     <h2>“{{ page.plan.title }}”已撤回</h2>
     <p class="soft">仍要加装电梯的，请点“更多”里的“新增方案”。</p>
   </section>
@@ -52,7 +52,7 @@ function leadOn(): void {
   >
     <slot />
   </NextStepCard>
-  <section v-else-if="isDone" class="card ended">
+  <section v-else-if="isDone" class="card one-line ended">
     <h2>{{ way.stage_name }}{{ omissions ? '，记录不全' : '' }}</h2>
     <p v-if="omissions" class="soft">
       账已结清，还缺：{{ omissions }}。
@@ -80,19 +80,13 @@ function leadOn(): void {
 </template>
 
 <style scoped>
-.card.ended {
-  padding: 10px 20px;
-}
-.card.ended h2 + p {
-  margin-top: 0;
-}
 .ended a {
   text-decoration: underline;
 }
 .lacking-line {
   padding: 3px 20px;
 }
-.quiet > :deep(header .go) {
+.quiet > :deep(.go) {
   border-color: var(--none);
   background: var(--surface);
   color: var(--ink);

@@ -42,9 +42,9 @@ async function defer(): Promise<void> {
     <template #crumb><RouterLink to="/lifts">加装电梯</RouterLink></template>
     <OrganiserLine :unit="wishes.unit_id" :organiser="wishes.organiser" @changed="emit('changed')" />
   </PageHead>
-  <section class="card flat next-step" :class="{ deferred: isDeferred }" aria-label="下一步">
-    <div class="words">
-      <h2>{{ isDeferred ? '暂不办理' : '下一步：起草方案' }}</h2>
+  <section class="card one-line next-step" :class="{ deferred: isDeferred }" aria-label="下一步">
+    <h2>{{ isDeferred ? '暂不办理' : '下一步：起草方案' }}</h2>
+    <div>
       <p class="soft">{{ isDeferred ? deferral : standing }}</p>
       <p v-if="deferral && !isDeferred" class="soft">上次暂不办理，{{ deferral }}</p>
     </div>
@@ -74,35 +74,9 @@ async function defer(): Promise<void> {
 </template>
 
 <style scoped>
-.card.next-step {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 8px;
-  margin-bottom: 0;
-  padding: 10px 20px;
-  border-color: var(--brand);
-  background: var(--brand-soft);
-}
 .card.deferred {
   border-color: var(--line);
   background: var(--surface);
-}
-.words {
-  flex: 1 1 220px;
-  min-width: 0;
-}
-.card .words h2 {
-  font-size: 21px;
-  line-height: 1.35;
-}
-.card .words h2 + p {
-  margin-top: 0;
-}
-.button.go {
-  display: flex;
-  align-items: center;
-  gap: 6px;
 }
 .withdrawn {
   margin: 10px 0;

@@ -168,7 +168,6 @@ h3 {
 }
 summary {
   list-style: none;
-  cursor: pointer;
 }
 .law {
   color: var(--brand);

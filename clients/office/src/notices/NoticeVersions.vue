@@ -41,6 +41,5 @@ const linkTo = (file: string): string => `/api/v1/staff/notices/${props.notice.i
 <style scoped>
 summary {
   padding: 4px 0;
-  cursor: pointer;
 }
 </style>

@@ -48,7 +48,6 @@ onAskedForm(['check_record'], () => card.value?.scrollIntoView({ block: 'center'
 <style scoped>
 summary {
   padding: 6px 0;
-  cursor: pointer;
 }
 small {
   display: block;

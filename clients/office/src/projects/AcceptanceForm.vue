@@ -111,7 +111,7 @@ async function store() {
 
 <style scoped>
 h3 { padding-top: 8px; border-top: 1px solid var(--line); font-size: 16px; }
-summary { color: var(--brand); cursor: pointer; }
+summary { color: var(--brand); }
 .result { display: grid; font-size: 13px; }
 .result :deep(button) { flex: 1; }
 </style>

@@ -86,6 +86,6 @@ async function store() {
 </template>
 
 <style scoped>
-summary { cursor: pointer; color: var(--brand); }
+summary { color: var(--brand); }
 .work { display: grid; grid-template-columns: 88px 1fr 76px 76px 66px 28px; gap: 4px; }
 </style>

@@ -20,7 +20,7 @@ const heads = computed(() => {
 </script>
 
 <template>
-  <section class="card consent" aria-label="居民同意情况">
+  <section class="card one-line" aria-label="居民同意情况">
     <h2>
       <LineIcon name="vote" />
       <span :class="{ amber: agreement.outcome !== 'passed' }">{{ agreement.headline }}</span>
@@ -44,17 +44,3 @@ const heads = computed(() => {
     <RouterLink v-if="link" :to="link">{{ agreement.source === 'survey' ? '看问卷' : '看结果' }}</RouterLink>
   </section>
 </template>
-
-<style scoped>
-.consent {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 0 12px;
-  padding: 7px 20px;
-}
-.consent > h2 + p {
-  flex: 1 1 220px;
-  margin: 0;
-}
-</style>

@@ -149,7 +149,4 @@ h3 {
   width: auto;
   margin: 0 3px 0 0;
 }
-summary {
-  cursor: pointer;
-}
 </style>

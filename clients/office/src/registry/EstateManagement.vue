@@ -173,5 +173,5 @@ const typed = { terms, body, names }
 <style scoped>
 .card p a { text-decoration: underline; }
 .line { display: flex; flex-wrap: wrap; gap: 4px 16px; }
-summary { cursor: pointer; color: var(--brand); }
+summary { color: var(--brand); }
 </style>

@@ -35,9 +35,6 @@ const summary = computed((): string => {
   padding: 7px 20px;
   border-top: 1px solid var(--line);
 }
-summary {
-  cursor: pointer;
-}
 a {
   margin-right: 12px;
   text-decoration: underline;

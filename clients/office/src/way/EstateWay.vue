@@ -61,7 +61,7 @@ const END_WORDS: Record<string, string> = {
     <RouterLink v-if="offersFinished" class="button" to="?do=finished_before">早已完工</RouterLink>
     <PassOverButton v-if="way.next.code === 'open_collection' && way.next.allowed" :scheme-id="way.next.target_id!" />
   </NextStepCard>
-  <section v-else class="card ended" aria-label="下一步">
+  <section v-else class="card one-line ended" aria-label="下一步">
     <h2>
       {{ CODES.estate_stage[way.stage] }} <small v-if="way.since">{{ fullDay(way.since) }}</small>
     </h2>
@@ -78,15 +78,6 @@ const END_WORDS: Record<string, string> = {
 
 <style scoped>
 .ended {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 8px 12px;
   margin-bottom: 10px;
-  padding: 8px 20px;
-}
-.ended > h2 + p {
-  flex: 1 1 220px;
-  margin: 0;
 }
 </style>

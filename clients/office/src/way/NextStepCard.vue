@@ -26,8 +26,7 @@ const terms = computed((): string => {
 </script>
 
 <template>
-  <section class="card flat next-step" aria-label="下一步" :data-step="step.code">
-    <header>
+  <section class="card one-line next-step" aria-label="下一步" :data-step="step.code">
       <h2><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" />下一步：{{ step.title }}</h2>
       <p class="soft">{{ step.detail }}{{ terms }}</p>
       <slot />
@@ -42,36 +41,5 @@ const terms = computed((): string => {
         {{ step.button }}<LineIcon name="arrow-right" />
       </RouterLink>
       <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
-    </header>
   </section>
 </template>
-
-<style scoped>
-.next-step {
-  margin-bottom: 10px;
-  border-color: var(--brand);
-}
-header {
-  display: flex;
-  flex-wrap: wrap;
-  align-items: center;
-  gap: 4px 10px;
-  padding: 6px 8px 6px 20px;
-  background: var(--brand-soft);
-}
-header > h2 {
-  font-size: 18px;
-}
-header > h2 + p {
-  flex: 1 1 220px;
-  min-width: 0;
-  margin-top: 0;
-}
-.go {
-  display: flex;
-  align-items: center;
-  gap: 6px;
-  padding: 5px 18px;
-  font-size: 15px;
-}
-</style>
