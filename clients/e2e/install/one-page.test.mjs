@@ -73,7 +73,10 @@ async function moveIn() {
 }
 
 const estate = await moveIn()
-const periodFromNow = () => ({ opens_at: clock.day(-1) + 'T09:00:00+08:00', closes_at: clock.day(9) + 'T18:00:00+08:00' })
+const periodFromNow = () => ({
+  opens_at: clock.day(-1) + 'T09:00:00+08:00',
+  closes_at: clock.day(9) + 'T18:00:00+08:00',
+})
 
 /** Opens the estate's page, and logs in by keyboard. */
 async function comeToEstate(username = 'clerk') {
@@ -123,7 +126,12 @@ async function pass(id, whileRunning) {
   }
   await clerk('POST', `/motions/${id}/close`, { reason: '全部收回' })
   const result = { kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: estate }
-  const notice = await clerk('POST', '/notices', { ...result, publicity_days: 7, title: '结果公示', body: '全部同意。' })
+  const notice = await clerk('POST', '/notices', {
+    ...result,
+    publicity_days: 7,
+    title: '结果公示',
+    body: '全部同意。',
+  })
   await clerk('POST', `/notices/${notice.id}/publish`, {})
 }
 

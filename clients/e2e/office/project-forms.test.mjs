@@ -105,7 +105,10 @@ test('the ledger is filled from the scheme, and asks only who is responsible', a
   await send('保存')
   const stored = await call(token, 'GET', path)
   assert.deepEqual([stored.total_fen, stored.responsible_person], [3_000_000, '测试'])
-  assert.deepEqual(stored.steps[1].missing.map((gap) => gap.code), ['publicity'])
+  assert.deepEqual(
+    stored.steps[1].missing.map((gap) => gap.code),
+    ['publicity'],
+  )
 })
 
 test('the county reads what is lacking, and lets it pass', async () => {

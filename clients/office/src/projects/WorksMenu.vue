@@ -112,9 +112,17 @@ const prints = computed(() => {
       reason="先行的理由，会一直留在项目上"
       :run="(reason) => complete(step!.step, reason)"
     >
-      “{{ nameStep(step.step) }}”还差 {{ step.missing.length }} 项：{{ step.missing.map(({ message }) => message).join('；') }}。
+      “{{ nameStep(step.step) }}”还差 {{ step.missing.length }} 项：{{
+        step.missing.map(({ message }) => message).join('；')
+      }}。
     </DeedButton>
-    <DeedButton v-if="can('send_back') && lastDone" :words="`退回“${nameStep(lastDone)}”`" title="退回这一步？" reason="退回的理由，社区能看到" :run="sendBack">
+    <DeedButton
+      v-if="can('send_back') && lastDone"
+      :words="`退回“${nameStep(lastDone)}”`"
+      title="退回这一步？"
+      reason="退回的理由，社区能看到"
+      :run="sendBack"
+    >
       已登记的内容保留。退回以后，这一步不再自动完成，须由街道重新确认。
     </DeedButton>
     <CorrectButton :id="project.id" of="projects" :name="project.name" words="更正记录" />
@@ -146,6 +154,8 @@ const prints = computed(() => {
     :run="() => complete(ready!)"
     @close="close"
   >
-    <p class="w">{{ project.estate }}在“{{ nameStep(ready) }}”需要的条件已经齐备。确认有误的，可以在工程的“更多”中退回。</p>
+    <p class="w">
+      {{ project.estate }}在“{{ nameStep(ready) }}”需要的条件已经齐备。确认有误的，可以在工程的“更多”中退回。
+    </p>
   </FormDialog>
 </template>

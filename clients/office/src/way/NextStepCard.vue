@@ -27,19 +27,19 @@ const terms = computed((): string => {
 
 <template>
   <section class="card one-line next-step" aria-label="下一步" :data-step="step.code">
-      <h2><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" />下一步：{{ step.title }}</h2>
-      <p class="soft">{{ step.detail }}{{ terms }}</p>
-      <slot />
-      <OutsideButton
-        v-if="step.outside && step.allowed"
-        :owner="owner"
-        :kind="step.outside"
-        :words="step.outside === 'manager' ? '选聘物业已在线下办过' : undefined"
-        @done="$emit('changed')"
-      />
-      <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
-        {{ step.button }}<LineIcon name="arrow-right" />
-      </RouterLink>
-      <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
+    <h2><LineIcon :name="isWaiting ? 'hourglass' : 'list-todo'" />下一步：{{ step.title }}</h2>
+    <p class="soft">{{ step.detail }}{{ terms }}</p>
+    <slot />
+    <OutsideButton
+      v-if="step.outside && step.allowed"
+      :owner="owner"
+      :kind="step.outside"
+      :words="step.outside === 'manager' ? '选聘物业已在线下办过' : undefined"
+      @done="$emit('changed')"
+    />
+    <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
+      {{ step.button }}<LineIcon name="arrow-right" />
+    </RouterLink>
+    <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>
   </section>
 </template>
