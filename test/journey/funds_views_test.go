@@ -60,7 +60,9 @@ func TestALedgerIsListedWhileItHasMoneyOrAsksForIt(t *testing.T) {
 			Want(201).Text("id")
 		c.Get(c.clerk, activeLedgers).Has(c.estateID)
 		c.Get(c.clerk, page).Has(`"waiting_offers":1,"offering_homes":1,"pledges":1`)
-		c.Get(c.Staff(model.RoleStreet, "520523002"), activeLedgers).Want(200).Lacks(c.estateID)
+		admin := c.Staff(model.RoleAdmin, apitest.Street[:6])
+		c.Post(admin, staffAPI+"areas", object{"code": secondStreet, "name": "岩孔镇"}).Want(201)
+		c.Get(c.Staff(model.RoleStreet, secondStreet), activeLedgers).Want(200).Lacks(c.estateID)
 		c.Post(c.clerk, pledges+"/"+offer+"/withdraw", nil).Want(200)
 		c.Get(c.clerk, activeLedgers).Lacks(c.estateID)
 

@@ -92,11 +92,18 @@ watch(
     </header>
     <div class="halves">
       <div v-if="planned" class="planned">
-        <BigFigure label="计划投资" :value="sums.format(planned.total_fen)" :unit="sums.unit" />
+        <BigFigure
+          v-if="planned.total_fen"
+          label="计划投资"
+          :value="sums.format(planned.total_fen)"
+          :unit="sums.unit"
+        />
+        <span v-else class="soft">计划投资未填写</span>
         <p v-for="source in sources" :key="source.name">
           {{ source.name }} <b>{{ sums.format(source.value) }} {{ sums.unit }}</b>
         </p>
         <small v-if="planned.per_home_words" class="soft">居民{{ planned.per_home_words }}</small>
+        <small v-if="planned.note" class="soft">{{ planned.note }}</small>
       </div>
       <ResidentsMoney v-if="hasMoney" :page="page" />
       <p v-else-if="counts.pledges" class="soft">{{ counts.pledges }} 笔认缴，尚未到账。</p>
@@ -147,7 +154,10 @@ header > :deep(.menu-button > button) {
 }
 .halves > .planned {
   flex: 0 1 auto;
+  display: grid;
+  align-content: start;
   min-width: 230px;
+  max-width: 300px;
 }
 .planned:not(:last-child) {
   padding-right: 20px;
