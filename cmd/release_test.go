@@ -385,6 +385,8 @@ var intendedDifferences = map[string]string{
 
 	`/projects/.* \.steps\.links\.willingness is /motions/new\S+, and was \S+do=ask_willingness$`: "a poll has one form",
 
+	`agreement\.words is 同意 \S+ 户业主`: "an owners' vote names its base",
+
 	`/staff/projects/\w+ \.allowed has 6 items, and had 5$`: "stop replaces may_stop",
 
 	`/projects/.* is /estates/\w+\?project=\S+, and was /projects/`: "a project is on its estate's page",

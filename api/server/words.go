@@ -215,6 +215,7 @@ func votingWords() map[string]WordList {
 			{way.CandidateInDoubt, "候选人资格尚未核实"}, {way.EndingWaiting, "去世或解除绑定等同事复核"},
 			{way.OwnerQuestioned, "是不是产权人尚未确认"},
 		}),
+		"consent_group":   sortWords(project.ConsentGroupWords, project.ConsentGroups...),
 		"consent_state":   sortWords(project.ConsentStateWords, project.ConsentStates...),
 		"consent_outcome": sortWords(project.OutcomeWords),
 		"consent_source": listOf([]word[project.Source]{

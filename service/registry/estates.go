@@ -29,7 +29,8 @@ type Estate struct {
 	Community  string        `json:"community" doc:"the name of the estate's community; empty if unknown"`
 	BuiltYear  *int          `json:"built_year" nullable:"true"`
 	AcceptedOn quantity.Date `json:"accepted_on" doc:"the day of the final acceptance of the works (竣工验收); empty until then"`
-	Homes      int64         `json:"properties"`
+	Homes      int64         `json:"properties" doc:"the number of homes (房屋), with shops and parking spaces"`
+	Dwellings  int64         `json:"dwellings" doc:"the number of homes that are dwellings (住宅), which projects and monthly reports count"`
 	Incomplete int64         `json:"incomplete"`
 	Area       quantity.Area `json:"area_m2" doc:"the total floor area of the homes whose area is known"`
 	CreatedAt  time.Time     `json:"created_at"`
@@ -80,7 +81,10 @@ func (s *Service) FindEstates(ctx context.Context, caller model.Caller, f Estate
 	ids := slicex.Map(estates, func(e Estate) string { return e.ID })
 	homes, err := SumHomes(db, ids)
 	for i, id := range ids {
-		estates[i].Homes, estates[i].Incomplete, estates[i].Area = homes[id].Homes, homes[id].Incomplete, homes[id].Area
+		estates[i].Homes = homes[id].Homes
+		estates[i].Dwellings = homes[id].Dwellings
+		estates[i].Incomplete = homes[id].Incomplete
+		estates[i].Area = homes[id].Area
 	}
 	return estates, total, err
 }

@@ -111,7 +111,7 @@ func (s *Service) readAgreementPart(ctx context.Context, said *projects.Consents
 		return part, err
 	}
 	addRow := func(name string, c project.Consent) {
-		row := []any{name, "尚未开展", "—"}
+		row := []any{name, "无记录", "—"}
 		if c.Source != "" {
 			row = []any{name, c.Headline(), c.DescribeFigures()}
 		}

@@ -23,6 +23,7 @@ type BoardFilter struct {
 	Area          model.Area
 	Stage, Zone   string
 	ConsentState  project.ConsentState // empty for all
+	ConsentGroup  project.ConsentGroup // empty for all
 	EstateIDs     []string             // empty for all
 	Offset, Limit int
 }
@@ -33,11 +34,15 @@ type Board struct {
 	AsOf           time.Time
 	Rows           []*BoardRow
 	Total          int            // number of rows that match the filter, on all pages
-	Stages         map[string]int // rows in each stage, before filtering by stage and consent state
+	Stages         map[string]int // rows in each stage, before filtering by stage and consent
 	Estates, Lifts int
-	Parts          []model.Area  // the streets or communities directly below the caller's own area
-	Zones          []string      // the zones (片区) of the area's estates
-	Summary        *BoardSummary // nil on the board of lifts
+	Parts          []model.Area // the streets or communities directly below the caller's own area
+	Zones          []string     // the zones (片区) of the area's estates
+
+	// The remaining fields are nil on the board of lifts.
+	Groups   map[project.ConsentGroup]int // estates in each group, before filtering by consent
+	Summary  *BoardSummary                // before filtering by stage and consent
+	Selected *BoardSummary                // of the estates that match the whole filter
 }
 
 // BoardRow is one row of the progress board (进展表): an estate, or a stairwell's lift.
@@ -48,7 +53,7 @@ type BoardRow struct {
 	Name       string `json:"name"`
 	Street     string `json:"street"`
 	Community  string `json:"community" doc:"the name of the estate's community; empty if the estate belongs to none"`
-	Homes      int64  `json:"homes"`
+	Homes      int64  `json:"homes" doc:"the number of homes (房屋); an estate's include shops and parking spaces"`
 	Incomplete int64  `json:"incomplete,omitempty" doc:"the number of the estate's homes whose data is incomplete"`
 
 	Stage     string                `json:"stage" doc:"the code of the stage, the same as in the way (进展) of the estate or the lift"`
@@ -75,6 +80,7 @@ type BoardRow struct {
 	Zone         string `json:"zone,omitempty" doc:"the name of the zone (片区) of the project in project_id"`
 
 	ConsentState project.ConsentState `json:"consent_state" enum:"@consent_state" example:"passed" doc:"whether the residents have consented, whatever the source. A disputed result counts as running; not_asked covers any other estate without a verdict, and bar says why"`
+	ConsentGroup project.ConsentGroup `json:"consent_group,omitempty" enum:"@consent_group" example:"scheme_passed" doc:"for an estate: the one count of the board that it is in. A stopped estate is stopped, whatever its consent; unrecorded means that the works have begun or ended without any consent on record"`
 	Refusal      string               `json:"refusal,omitempty" example:"同意不足2/3" doc:"the reason why the vote or survey on consent did not pass, while that needs attention"`
 	DoubtedID    string               `json:"doubted_motion_id,omitempty" doc:"the id of a vote whose outcome depends on ballots that owners deny having cast, or on phone answers that staff replaced"`
 
@@ -218,20 +224,28 @@ func compareAttention(a, b *BoardRow) int {
 		cmp.Compare(a.Name, b.Name), cmp.Compare(a.EstateID, b.EstateID), cmp.Compare(a.UnitID, b.UnitID))
 }
 
-// selectPage counts the rows by stage, then filters and sorts them, and stores the requested page in b.
-func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) {
+func (f BoardFilter) admitsStage(row *BoardRow) bool { return f.Stage == "" || row.Stage == f.Stage }
+
+func (f BoardFilter) admitsConsent(row *BoardRow) bool {
+	hasState := f.ConsentState == "" || row.ConsentState == f.ConsentState
+	hasGroup := f.ConsentGroup == "" || row.ConsentGroup == f.ConsentGroup
+	return hasState && hasGroup
+}
+
+// selectPage counts the rows by stage, then filters and sorts them, and stores the requested page in b. It returns the
+// matching rows of all pages.
+func (b *Board) selectPage(rows []*BoardRow, f BoardFilter) []*BoardRow {
 	for _, row := range rows {
 		b.Stages[row.Stage]++
 	}
-	rows = slices.DeleteFunc(rows, func(row *BoardRow) bool {
-		return f.Stage != "" && row.Stage != f.Stage || f.ConsentState != "" && row.ConsentState != f.ConsentState
-	})
+	rows = slices.DeleteFunc(rows, func(row *BoardRow) bool { return !f.admitsStage(row) || !f.admitsConsent(row) })
 	slices.SortFunc(rows, compareAttention)
 	b.Total = len(rows)
 	b.Rows = rows[min(f.Offset, len(rows)):]
 	if f.Limit > 0 {
 		b.Rows = b.Rows[:min(f.Limit, len(b.Rows))]
 	}
+	return rows
 }
 
 const (

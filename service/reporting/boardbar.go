@@ -23,6 +23,7 @@ type ConsentBar struct {
 	Lacks         string               `json:"lacks,omitempty" example:"还差 7 户" doc:"what a running vote lacks for its quorum, as Chinese text"`
 	Detail        string               `json:"detail,omitempty"`
 	Roll          int64                `json:"roll,omitempty"`
+	Unit          string               `json:"unit" example:"户业主" doc:"the measure word of the counts: 户业主 for owners, each with all her homes, or 户 for the homes that a poll or survey asks"`
 	Participating *int64               `json:"participating,omitempty"`
 	Agree         *int64               `json:"agree,omitempty"`
 	Quorum        quantity.BasisPoints `json:"quorum_bp,omitempty" doc:"for a running vote: the share of the roll that must take part, in basis points"`
@@ -33,8 +34,8 @@ type ConsentBar struct {
 var sourceLabels = map[project.Source]string{project.FromVote: "业主表决", project.FromBuildings: "各栋",
 	project.FromSurvey: "问卷", project.FromOutside: "线下登记"}
 
-func newBar(label string, r project.Result) *ConsentBar {
-	bar := &ConsentBar{Label: label, TargetID: r.ID, Outcome: r.Outcome, Roll: r.Roll,
+func newBar(label, unit string, r project.Result) *ConsentBar {
+	bar := &ConsentBar{Label: label, Unit: unit, TargetID: r.ID, Outcome: r.Outcome, Roll: r.Roll,
 		State: cmp.Or(project.OutcomeWords[r.Outcome], "未表决")}
 	if (project.Consent{Result: r}).HasCount() {
 		bar.Participating = &r.Participating
@@ -49,13 +50,16 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 	c := addTurnout(*cmp.Or(row.asking, &row.shown), row.running, turnouts)
 	row.reported = c
 	row.ConsentState = c.State()
+	if row.LiftPlanID == "" {
+		row.ConsentGroup = c.Group(project.Stage(row.Stage))
+	}
 	if c.Source == "" {
 		return
 	}
 	if !slices.Contains(endedStages, row.Stage) {
 		row.Refusal = describeRefusal(c)
 	}
-	bar := newBar(sourceLabels[c.Source], c.Result)
+	bar := newBar(sourceLabels[c.Source], c.Unit(), c.Result)
 	bar.Source = c.Source
 	bar.Detail = describeCount(c)
 	if c.Source == project.FromVote && c.Matter == project.OnWillingness {
@@ -74,7 +78,7 @@ func (s *Service) setBar(row *BoardRow, turnouts map[string]vote.Count) {
 		if b.Running.ID != "" && result.Outcome != project.Passed {
 			result = b.Running
 		}
-		row.BuildingBars = append(row.BuildingBars, newBar(b.Label, result))
+		row.BuildingBars = append(row.BuildingBars, newBar(b.Label, c.Unit(), result))
 	}
 	if c.Outcome == project.Pending && c.BuildingsPassed > 0 {
 		bar.State = "部分通过"

@@ -45,14 +45,15 @@ func (s *Service) ReadEstateBoard(ctx context.Context, caller model.Caller, f Bo
 	if err := s.addOverdueCollections(ctx, f.Area.Code, rows); err != nil {
 		return nil, err
 	}
-	board.selectPage(slices.Clone(rows), f) // the fields loaded below do not affect the order
+	board.countGroups(rows, f)
+	selected := board.selectPage(slices.Clone(rows), f) // the fields loaded below do not affect the order
 	err = capacity.RunBoth(func() error { return s.addPageDetails(ctx, caller, f.Area.Code, board.Rows) },
 		func() error { return s.addCollected(ctx, rows) })
 	if err != nil {
 		return nil, err
 	}
 	return board, capacity.RunBoth(func() error { return s.addRates(ctx, board.Rows) },
-		func() error { return s.addSummary(ctx, board, rows) })
+		func() error { return s.addSummaries(ctx, board, rows, selected) })
 }
 
 // addStages adds each estate's stage, next step and doubted vote.

@@ -9,14 +9,13 @@ import (
 	"gongdi/service/registry"
 )
 
-// BoardSummary holds the totals shown above the progress board (进展表) of estates. They follow the filters by area,
-// renewal zone (片区) and estate, but not those by stage and consent.
+// BoardSummary holds the totals of some estates of the progress board (进展表).
 type BoardSummary struct {
 	Estates     int   `json:"estates"`
 	Communities int   `json:"communities"`
-	Homes       int64 `json:"homes"`
+	Homes       int64 `json:"homes" doc:"the number of homes (房屋), with shops and parking spaces"`
 
-	Consents map[project.ConsentState]int `json:"consent_states" example:"{\"passed\":4,\"not_passed\":1,\"running\":3,\"not_asked\":2}" doc:"the number of estates with each consent_state; the four numbers add up to the field estates"`
+	Consents map[project.ConsentState]int `json:"consent_states" example:"{\"passed\":4,\"not_passed\":1,\"running\":3,\"not_asked\":2}" doc:"the number of estates with each consent_state; the four numbers add up to the field estates. passed covers polls and stopped estates too, which consent_groups counts apart"`
 
 	Attention int `json:"attention" doc:"the number of estates that count in at least one of in_danger, at_risk, overdue, refused and doubted"`
 	InDanger  int `json:"in_danger"`
@@ -46,23 +45,48 @@ func (b *Board) selectZone(rows []*BoardRow, zone string) []*BoardRow {
 	return slices.DeleteFunc(rows, func(row *BoardRow) bool { return zone != "" && row.Zone != zone })
 }
 
-// addSummary loads the homes of the rows on the page, and computes the board's summary totals.
-func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow) error {
-	sum := &BoardSummary{Estates: len(rows), Consents: map[project.ConsentState]int{}}
-	for _, state := range project.ConsentStates {
-		sum.Consents[state] = 0
+// countGroups stores in b.Groups how many estates of the chosen stage each consent group has.
+func (b *Board) countGroups(rows []*BoardRow, f BoardFilter) {
+	b.Groups = map[project.ConsentGroup]int{}
+	for _, group := range project.ConsentGroups {
+		b.Groups[group] = 0
 	}
+	for _, row := range rows {
+		if f.admitsStage(row) {
+			b.Groups[row.ConsentGroup]++
+		}
+	}
+}
+
+// addSummaries loads the homes of the rows on the page, and computes the totals of all rows and of the selected ones.
+func (s *Service) addSummaries(ctx context.Context, board *Board, all, selected []*BoardRow) (err error) {
 	for some := range slices.Chunk(board.Rows, waysAtOnce) {
 		if err := s.addHomes(ctx, some); err != nil {
 			return err
 		}
 	}
-	onPage := indexByEstate(board.Rows)
+	if board.Summary, err = s.sumRows(ctx, all, board.Rows); err != nil {
+		return err
+	}
+	board.Selected = board.Summary
+	if len(selected) < len(all) {
+		board.Selected, err = s.sumRows(ctx, selected, board.Rows)
+	}
+	return err
+}
+
+// sumRows returns the totals of rows. Those that are also in page have their homes loaded already.
+func (s *Service) sumRows(ctx context.Context, rows, page []*BoardRow) (*BoardSummary, error) {
+	sum := &BoardSummary{Estates: len(rows), Consents: map[project.ConsentState]int{}}
+	for _, state := range project.ConsentStates {
+		sum.Consents[state] = 0
+	}
+	onPage := indexByEstate(page)
 	others := slices.DeleteFunc(listEstateIDs(rows), func(id string) bool { return onPage[id] != nil })
 	for some := range slices.Chunk(others, waysAtOnce) {
 		homes, err := registry.CountHomes(s.DB.Read(ctx), some)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		sum.Homes += homes
 	}
@@ -74,8 +98,7 @@ func (s *Service) addSummary(ctx context.Context, board *Board, rows []*BoardRow
 		sum.addRow(row)
 	}
 	sum.Communities = len(communities)
-	board.Summary = sum
-	return nil
+	return sum, nil
 }
 
 func (sum *BoardSummary) addRow(row *BoardRow) {

@@ -2,6 +2,7 @@ package reporting
 
 import (
 	"fmt"
+	"strings"
 
 	"gongdi/model/rule/project"
 	"gongdi/service/document"
@@ -34,12 +35,12 @@ func (r *BoardRow) newCountCell() sheetCell {
 	case bar == nil || bar.Participating == nil:
 		return sheetCell{Value: notKnown}
 	case bar.Agree == nil:
-		return sheetCell{Value: "未计票", Below: fmt.Sprintf("参与%d/%d户", *bar.Participating, bar.Roll)}
+		return sheetCell{Value: "未计票", Below: fmt.Sprintf("参与%d/%d%s", *bar.Participating, bar.Roll, bar.Unit)}
 	case !r.reported.HasQuorum:
-		return sheetCell{Value: fmt.Sprintf("%d/%d户", *bar.Agree, bar.Roll), Look: document.Strong,
+		return sheetCell{Value: fmt.Sprintf("%d/%d%s", *bar.Agree, bar.Roll, bar.Unit), Look: document.Strong,
 			Below: fmt.Sprintf("参与%d户", *bar.Participating)}
 	default:
-		return sheetCell{Value: fmt.Sprintf("%d/%d户", *bar.Agree, bar.Roll), Look: document.Strong}
+		return sheetCell{Value: fmt.Sprintf("%d/%d%s", *bar.Agree, bar.Roll, bar.Unit), Look: document.Strong}
 	}
 }
 
@@ -59,13 +60,28 @@ func (r *BoardRow) listCountCells() []sheetCell {
 var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePassed: document.Strong,
 	project.StateNotPassed: document.Inverted}
 
+// newGroupsCell counts the estates of each consent group, with the two that have passed on its first line. The rare
+// groups are named only if they have an estate.
+func newGroupsCell(groups map[project.ConsentGroup]int) sheetCell {
+	var counts []string
+	for _, group := range project.ConsentGroups {
+		isRare := group == project.GroupUnrecorded || group == project.GroupStopped
+		if !isRare || groups[group] > 0 {
+			counts = append(counts, fmt.Sprintf("%s%d个", project.ConsentGroupWords[group], groups[group]))
+		}
+	}
+	return sheetCell{Value: strings.Join(counts[:2], "，"), Below: strings.Join(counts[2:], "，"), Covers: 2}
+}
+
 // newResultCell says whether the residents have consented, with a detail below it where needed.
 func (r *BoardRow) newResultCell() sheetCell {
 	words := project.ConsentStateWords[r.ConsentState]
 	cell := sheetCell{Value: words, Look: resultLooks[r.ConsentState]}
 	switch c := r.reported; {
-	case c.Source == "":
+	case c.Source == "" && r.ConsentGroup == project.GroupNotAsked:
 		cell.Value = "尚未征询"
+	case c.Source == "":
+		cell.Value = project.ConsentGroupWords[project.GroupUnrecorded]
 	case r.DoubtedID != "":
 		cell.Below = "须核查"
 	case c.Outcome == project.NotPassed:

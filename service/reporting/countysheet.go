@@ -24,7 +24,7 @@ type sheetCell = document.WeeklyCell
 
 // countyHeads are the printed columns of the county's sheet (进展表).
 var countyHeads = []document.WeeklyHead{
-	{Name: "序\n号"}, {Name: "小区", IsText: true}, {Name: "户数"}, {Name: "阶段"},
+	{Name: "序\n号"}, {Name: "小区", IsText: true}, {Name: "房屋\n（套）"}, {Name: "阶段"},
 	{Group: "居民同意", Name: "来源"}, {Group: "居民同意", Name: "同意/全部"}, {Group: "居民同意", Name: "结果"},
 	{Group: "居民出资（元）", Name: "应收", IsSum: true}, {Group: "居民出资（元）", Name: "已收", IsSum: true},
 	{Group: "加装电梯（元）", Name: "部数"}, {Group: "加装电梯（元）", Name: "应收", IsSum: true},
@@ -50,6 +50,7 @@ type countySheet struct {
 	today      quantity.Date
 	rows       []*BoardRow
 	summary    *BoardSummary
+	groups     map[project.ConsentGroup]int
 	cases      map[string]complaints.Figures // by estate id
 	otherCases int64                         // the area's cases that belong to none of its estates
 	reportDays map[string]quantity.Date      // by project id
@@ -63,7 +64,8 @@ type countySheet struct {
 func (s *Service) readCountySheet(ctx context.Context, caller model.Caller, f BoardFilter, board *Board,
 	form ReportFormat) (*countySheet, error) {
 	c := &countySheet{area: f.Area, form: form, today: quantity.DateOf(board.AsOf), summary: board.Summary,
-		rows: slices.SortedFunc(slices.Values(board.Rows), compareOnSheet), cases: map[string]complaints.Figures{}}
+		groups: board.Groups, rows: slices.SortedFunc(slices.Values(board.Rows), compareOnSheet),
+		cases: map[string]complaints.Figures{}}
 	planned, err := s.Projects.ListPlanned(ctx, f.Area.Code)
 	if err != nil {
 		return nil, err
@@ -134,15 +136,11 @@ func (c *countySheet) newRow(number int, r *BoardRow) []sheetCell {
 
 func (c *countySheet) newTotals() []sheetCell {
 	sum := c.summary
-	var counts []string
-	for _, state := range project.ConsentStates {
-		counts = append(counts, fmt.Sprintf("%s%d个", project.ConsentStateWords[state], sum.Consents[state]))
-	}
 	rate := projects.SumRates(c.rates...)
 	total := c.investment.total.newTotalCell()
 	cells := slices.Concat(
 		[]sheetCell{{Value: fmt.Sprintf("合计（%d个）", sum.Estates), Covers: 1}, {}, {Value: sum.Homes}, {},
-			{Value: counts[0], Below: strings.Join(counts[1:], "，"), Covers: 2}, {}, {}},
+			newGroupsCell(c.groups), {}, {}},
 		listMoneyCells(sum.Money, sum.Lifts, sum.LiftMoney),
 		[]sheetCell{total, c.investment.treasury.newTotalCell(), {Value: fmt.Sprintf("完工%d个", c.renewed)},
 			{Value: c.received}, {Value: c.unfinished}, newSatisfactionCell(rate), {}, {}, {}, {}, {}},
@@ -261,11 +259,11 @@ func (c *countySheet) describeDay(day quantity.Date, word string) string {
 func (c *countySheet) listNotes() []string {
 	notes := []string{
 		"“—”是没有这一项或还没到这一步；“未填”是还没有人填写，不计入合计。“已完工”是验收合格并已移交。",
-		"各小区分别计票，同意户数不相加。业主表决的结果按户数和面积一起算。",
+		"各小区分别计票，同意户数不相加。业主表决的结果按户数和面积一起算。“意愿通过”指意愿征询或问卷，不是业主表决。",
 		"居民出资和计划投资都不含按单元办理的加装电梯，已收不含自愿捐款。出资、投诉都是累计数。",
 	}
 	if slices.ContainsFunc(c.rows, (*BoardRow).hasOtherRoll) {
-		notes = append(notes, "“户数”按房屋套数，含商铺、车位；“同意/全部”按当次名册，业主表决中一人有几套的算一户，所以两数可以不同。")
+		notes = append(notes, "房屋含商铺、车位。业主表决按业主计户，一人有几套的算一户；意愿征询每套算一户，不含车位、储藏室；问卷只问住宅。")
 	}
 	if note := c.describeRates(); note != "" {
 		notes = append(notes, note)

@@ -204,7 +204,7 @@ func (s *Service) WriteMonthly(ctx context.Context, caller model.Caller, area mo
 			r.DoneHouseholds, document.Share{Part: r.DoneHouseholds, Base: r.Households}})
 	}
 	stock.Note = "完成率为应改造户数累计完成率：验收合格并已移交的应改造小区户数除以应改造户数，向下保留两位小数。应改造小区为按摸底排查不属于政策排除、也没有不符合条件的小区；" +
-		"尚未排查的按房屋档案的建成年份，年份未登记的计入。户数只计住宅，进展表的户数另含商铺、车位等。图为各社区完工户数及完成率。"
+		"尚未排查的按房屋档案的建成年份，年份未登记的计入。户数只计住宅，进展表的房屋另含商铺、车位等。图为各社区完工户数及完成率。"
 	if all.WithoutArea > 0 {
 		stock.Note += fmt.Sprintf("有 %d 户的面积未填，没有计入建筑面积。", all.WithoutArea)
 	}

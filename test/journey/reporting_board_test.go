@@ -46,9 +46,13 @@ func (s *street) wantConsent(path, motion string, outcome any, lines ...string) 
 	}
 	printed := strings.Join(strings.Fields(printedWords(s.T.(*testing.T), s.Get(s.clerk, boardPath+".pdf"))), "")
 	roll := tally.At("roll", "heads")
-	cells := []string{fmt.Sprintf("未计票参与%v/%v户进行中—", tally.At("participating", "heads"), roll)}
+	unit := "户业主"
+	if got["kind"] == "willingness" {
+		unit = "户"
+	}
+	cells := []string{fmt.Sprintf("未计票参与%v/%v%s进行中—", tally.At("participating", "heads"), roll, unit)}
 	if outcome != nil {
-		agreement := fmt.Sprintf("%v/%v户", tally.At("agree", "heads"), roll)
+		agreement := fmt.Sprintf("%v/%v%s", tally.At("agree", "heads"), roll, unit)
 		cells = map[any][]string{"passed": {agreement + "通过"}, "undetermined": {agreement + "进行中待定"},
 			"annulled": {"—尚无结论已撤销"}}[outcome]
 	}

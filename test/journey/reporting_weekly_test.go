@@ -126,17 +126,21 @@ func dropSpaces(text string) string { return strings.Join(strings.Fields(text), 
 // describeCount returns the sheet's cell 同意/全部.
 func (c consentCase) describeCount() string {
 	counts := strings.Fields(c.counts)
+	base := "/6户"
+	if strings.HasPrefix(c.matter, "业主表决") {
+		base = "/6户业主"
+	}
 	switch {
 	case strings.HasPrefix(c.rates, "各栋"):
 		return strings.TrimPrefix(c.rates, "各栋分别表决，已通过") + "\n各栋分别表决"
 	case len(counts) == 0:
 		return "—"
 	case len(counts) == 2:
-		return "未计票\n参与" + counts[1] + "/6户"
+		return "未计票\n参与" + counts[1] + base
 	case counts[1] < "4":
-		return counts[2] + "/6户\n参与" + counts[1] + "户"
+		return counts[2] + base + "\n参与" + counts[1] + "户"
 	}
-	return counts[2] + "/6户"
+	return counts[2] + base
 }
 
 // describeResult returns the sheet's cell 结果, which says why an estate has not passed.
@@ -225,7 +229,7 @@ func TestBoardCountySheetWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
 			}
 		}
 
-		const counts = "合计（24个）144通过6个未通过8个，进行中4个，尚无结论6个"
+		const counts = "合计（24个）144表决通过2个，意愿通过4个未通过7个，进行中4个，尚无结论6个，已终止1个"
 		if got := dropSpaces(joinCells(findRow(t, table(t, book, "进展表"), "合计（24个）")[:7])); got != counts {
 			t.Errorf("the workbook counts %s", got)
 		}
@@ -268,7 +272,7 @@ func TestTheMarkOfAnOutsideRecordStandsOnItsOwnRow(t *testing.T) {
 		}
 		r.record("五里", "willingness", nil)
 		pdf := r.Get(r.clerk, boardPath+".pdf")
-		wantPrinted(t, pdf, "合计（9个）54通过2个", "五里社区6意愿意愿征询※线下登记5/6户通过", "第1页，共1页")
+		wantPrinted(t, pdf, "合计（9个）54表决通过0个，意愿通过2个", "五里社区6意愿意愿征询※线下登记5/6户通过", "第1页，共1页")
 		rows, below, _ := strings.Cut(dropSpaces(printedWords(t, pdf)), "合计（9个）")
 		if strings.Count(rows, "线下登记") != 1 || !strings.Contains(below, "※"+outsideMark+"：数字按纸质材料登记。") {
 			t.Errorf("the table reads %s, and below it %s", rows, below)

@@ -50,12 +50,15 @@ type boardBody struct {
 	AsOf    time.Time      `json:"as_of"`
 	Area    overviewArea   `json:"area"`
 	Parts   []overviewArea `json:"parts" doc:"the streets or communities directly below the caller's own area"`
-	Stages  map[string]int `json:"stages" doc:"the number of rows in each stage, regardless of the parameters stage and consent_state"`
+	Stages  map[string]int `json:"stages" doc:"the number of rows in each stage, regardless of the parameters stage, consent_state and consent_group"`
 	Estates int            `json:"estates" doc:"the number of estates in the area"`
 	Lifts   int            `json:"lifts" doc:"the number of stairwells in the area that have a lift plan"`
 
 	Zones   []string      `json:"zones,omitempty" doc:"on the board of estates: the names of the zones (片区) of the area's estates, limited to estate_ids if that is given"`
 	Summary *boardSummary `json:"summary,omitempty" doc:"on the board of estates: the totals for the estates selected by area, zone and estate_ids"`
+
+	Selected *boardSummary                `json:"selected,omitempty" doc:"on the board of estates: the totals for the estates that match all parameters, on all pages"`
+	Groups   map[project.ConsentGroup]int `json:"consent_groups,omitempty" doc:"on the board of estates: the number of estates in each consent_group, regardless of the parameters consent_state and consent_group"`
 
 	Wishing []lifts.Campaign `json:"wishing,omitempty" doc:"on the board of lifts, for a caller who may read lifts: the area's stairwells that want a lift and have no plan"`
 }
@@ -93,8 +96,10 @@ func (h *handlers) listEstateBoard(ctx context.Context, in *struct {
 	EstateIDs []string `query:"estate_ids,explode" maxItems:"100" doc:"returns only the estates with these ids"`
 
 	ConsentState project.ConsentState `query:"consent_state" enum:"@consent_state" example:"not_passed" doc:"returns only the estates that have this consent_state"`
+	ConsentGroup project.ConsentGroup `query:"consent_group" enum:"@consent_group" example:"scheme_passed" doc:"returns only the estates in this consent_group"`
 }) (*api.Body[boardBody], error) {
-	filter := reporting.BoardFilter{Zone: in.Zone, Stage: in.Stage, EstateIDs: in.EstateIDs, ConsentState: in.ConsentState}
+	filter := reporting.BoardFilter{Zone: in.Zone, Stage: in.Stage, EstateIDs: in.EstateIDs, ConsentState: in.ConsentState,
+		ConsentGroup: in.ConsentGroup}
 	return h.answerBoard(ctx, h.Reporting.ReadEstateBoard, in.AreaQuery, filter, in.Page)
 }
 
@@ -134,7 +139,7 @@ func (h *handlers) answerBoard(ctx context.Context, read boardReader, where Area
 		Items: api.AllOf(board.Rows, newBoardItem).Items, Total: board.Total, AsOf: board.AsOf,
 		Area: overviewAreaOf(area), Parts: api.AllOf(board.Parts, overviewAreaOf).Items,
 		Stages: board.Stages, Estates: board.Estates, Lifts: board.Lifts, Zones: board.Zones,
-		Summary: newBoardSummary(board.Summary),
+		Summary: newBoardSummary(board.Summary), Selected: newBoardSummary(board.Selected), Groups: board.Groups,
 	}), nil
 }
 

@@ -1,7 +1,7 @@
 package project
 
-// ConsentState is the category under which the progress board (进展表) and its print count an estate's consent.
-// Every consent has exactly one.
+// ConsentState says whether an estate's residents have consented, whatever they were asked. Every consent has exactly
+// one.
 type ConsentState string
 
 // The states of asking an estate's residents for their consent, as the progress board (进展表) counts them.

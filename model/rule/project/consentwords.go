@@ -72,6 +72,15 @@ func (c Consent) HasCount() bool {
 	return c.Roll > 0 && slices.Contains([]Outcome{Passed, NotPassed, Undetermined, TooFew}, c.Outcome)
 }
 
+// Unit returns the measure word of the counts. An owners' vote counts owners (户业主), each with all her homes. A poll or
+// survey counts each home that it asks (户).
+func (c Consent) Unit() string {
+	if c.Matter == OnWillingness {
+		return "户"
+	}
+	return "户业主"
+}
+
 // DescribeFigures returns the counts as a short Chinese text, such as 同意 80/100 户. If they are unknown or not valid, as
 // for an annulled vote, it names the outcome instead.
 func (c Consent) DescribeFigures() string {
@@ -81,9 +90,9 @@ func (c Consent) DescribeFigures() string {
 	case c.Outcome == TooFew:
 		return fmt.Sprintf("作答 %d/%d 户，同意 %d 户", c.Participating, c.Roll, c.Agree)
 	case c.HasCount() && c.Source == FromOutside:
-		return fmt.Sprintf("同意 %d/%d 户（%s）", c.Agree, c.Roll, way.OutsideMark)
+		return fmt.Sprintf("同意 %d/%d %s（%s）", c.Agree, c.Roll, c.Unit(), way.OutsideMark)
 	case c.HasCount():
-		return fmt.Sprintf("同意 %d/%d 户", c.Agree, c.Roll)
+		return fmt.Sprintf("同意 %d/%d %s", c.Agree, c.Roll, c.Unit())
 	case c.Outcome == Hidden:
 		return "结果不显示"
 	}
