@@ -23,7 +23,7 @@ type ConsentBar struct {
 	Lacks         string               `json:"lacks,omitempty" example:"还差 7 户" doc:"what a running vote lacks for its quorum, as Chinese text"`
 	Detail        string               `json:"detail,omitempty"`
 	Roll          int64                `json:"roll,omitempty"`
-	Unit          string               `json:"unit" example:"户业主" doc:"the measure word of the counts: 户业主 for owners, each with all her homes, or 户 for the homes that a poll or survey asks"`
+	Unit          string               `json:"unit" example:"户业主" doc:"the measure word of the counts: 户业主 for owners, each with all her homes, or 户 for the dwellings that a poll or survey asks"`
 	Participating *int64               `json:"participating,omitempty"`
 	Agree         *int64               `json:"agree,omitempty"`
 	Quorum        quantity.BasisPoints `json:"quorum_bp,omitempty" doc:"for a running vote: the share of the roll that must take part, in basis points"`

@@ -263,7 +263,7 @@ func (c *countySheet) listNotes() []string {
 		"居民出资和计划投资都不含按单元办理的加装电梯，已收不含自愿捐款。出资、投诉都是累计数。",
 	}
 	if slices.ContainsFunc(c.rows, (*BoardRow).hasOtherRoll) {
-		notes = append(notes, "房屋含商铺、车位。业主表决按业主计户，一人有几套的算一户；意愿征询每套算一户，不含车位、储藏室；问卷只问住宅。")
+		notes = append(notes, "房屋含商铺、车位。业主表决按业主计户，一人有几套的算一户；意愿征询和问卷按住宅计户。")
 	}
 	if note := c.describeRates(); note != "" {
 		notes = append(notes, note)

@@ -36,7 +36,7 @@ test('the administrator adds a street with its account, and renames it', async (
 })
 
 test('the administrator changes the policy, hides ranks and retires a department', async () => {
-  const { page, dialog, click, send } = await at('admin', '/settings')
+  const { page, dialog, click, send } = await at('admin', '/settings?section=county')
   await click('修改县级设置')
   await dialog.getByLabel('政策文件名称').fill('老旧小区改造实施细则')
   await dialog.getByLabel('发文字号').fill('测政办〔2026〕1号')
@@ -44,9 +44,11 @@ test('the administrator changes the policy, hides ranks and retires a department
   await shoot(page, 'profile')
   await send('保存')
   await page.getByText('《老旧小区改造实施细则》（测政办〔2026〕1号）').waitFor()
+  await page.getByRole('link', { name: '部门', exact: true }).click()
   await click('停用县民政局')
   await shoot(page, 'retire')
   await send('停用')
+  await page.getByRole('link', { name: '投诉分派规则' }).click()
   await page.getByRole('row', { name: /养老服务设施 各街道办事处/ }).waitFor()
 })
 
@@ -87,9 +89,15 @@ test('the second street’s clerk finds only that street', async () => {
     assert.doesNotMatch(await page.locator('body').innerText(), /鼓场|临江花园|石岭/)
   }
   await goTo(page, '设置')
-  await page.getByRole('button', { name: '修改岩孔镇人民政府' }).waitFor()
+  await page.getByRole('heading', { name: '设置', exact: true }).waitFor()
+  for (const link of await page.getByRole('navigation', { name: '设置项目' }).getByRole('link').all()) {
+    await link.click()
+    await seen.settled()
+    assert.doesNotMatch(await page.locator('body').innerText(), /鼓场|临江花园|石岭/)
+    assert.equal(await page.getByRole('button', { name: /增加部门|导入放假通知|修改县级设置/ }).count(), 0)
+  }
   await shoot(page, 'second-settings')
-  assert.equal(await page.getByRole('button', { name: /增加部门|导入放假通知|修改县级设置/ }).count(), 0)
+  await page.getByRole('link', { name: '部门', exact: true }).click()
   await page.getByRole('button', { name: '修改岩孔镇人民政府' }).scrollIntoViewIfNeeded()
   await shoot(page, 'second-departments')
 })

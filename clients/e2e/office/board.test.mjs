@@ -41,14 +41,21 @@ test('a stage filters the board, and a figure leads to its vote, ledger or cases
 
 test('each count above the board filters it, and the print has the same counts', async () => {
   const rows = await readRows()
-  const { page } = await at('street', '/estates?stage=works')
+  const { page } = await at('street', '/estates')
   const counts = page.getByRole('group', { name: '按居民同意筛选' })
   const printed = (await download(page, '打印进展表')).replace(/\s/g, '')
-  const states = { passed: '通过', not_passed: '未通过', running: '进行中', not_asked: '尚无结论' }
-  for (const [state, words] of Object.entries(states)) {
-    const counted = rows.filter((row) => row.consent_state === state)
+  const groups = {
+    scheme_passed: '表决通过',
+    willingness_passed: '意愿通过',
+    not_passed: '未通过',
+    running: '进行中',
+    not_asked: '尚无结论',
+    stopped: '已终止',
+  }
+  for (const [group, words] of Object.entries(groups)) {
+    const counted = rows.filter((row) => row.consent_group === group)
     await counts.getByRole('button', { name: `${counted.length} 个 ${words}`, exact: true }).click()
-    await counts.getByRole('button', { name: new RegExp(' ' + words), pressed: true }).waitFor()
+    await page.getByRole('heading', { name: `的 ${counted.length} 个小区（${words}）` }).waitFor()
     for (const row of rows) await rowOf(page, row).waitFor({ state: counted.includes(row) ? 'visible' : 'detached' })
     assert.ok(printed.includes(`${words}${counted.length}个`), printed)
   }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { test } from 'node:test'
 import { tooManyCalls, OURS, methodOf } from '../calls.mjs'
+import { lastMonth } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn, showRanks } from './staff.mjs'
 
@@ -38,7 +39,9 @@ test('a danger stands above what is overdue', async () => {
 
 test('bodies without a rank stand apart, without a score', async () => {
   await showRanks()
-  const { page } = await at('street', '/assessments')
+  const { page, seen } = await at('street', '/assessments')
+  await page.getByLabel('考核期').selectOption(lastMonth()) // a quarter that has just begun has no figures
+  await seen.settled()
   assert.doesNotMatch(await page.getByRole('table', { name: '不排名' }).innerText(), /\d 分/)
   for (const row of await page.locator('tr:has(.gb)').allInnerTexts()) assert.match(row, /^\d/)
 })

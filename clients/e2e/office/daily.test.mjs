@@ -195,7 +195,7 @@ test('the year’s holiday notice is pasted, and counts after one has seen what 
   const { browser, page } = await open({ width: 1366, height: 650 })
   t.after(() => browser.close())
   await page.clock.install({ time: new Date('2026-12-01T10:00:00+08:00') })
-  await page.goto(BASE + '/office/?demo=street#/settings')
+  await page.goto(BASE + '/office/?demo=street#/settings?section=holidays')
   const dialog = page.getByRole('dialog')
   await page.getByRole('button', { name: '导入放假通知' }).click()
   await dialog.getByLabel(/^国务院办公厅的通知/).fill(`国务院办公厅关于2027年部分节假日安排的通知

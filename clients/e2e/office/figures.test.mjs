@@ -1,4 +1,4 @@
-// The figures on screen are the server's: the meters of a failed poll and vote, and the 通报 on 投诉统计.
+// The figures on screen are the server's: the board, the meters of a failed poll and vote, and the 通报 on 投诉统计.
 import assert from 'node:assert/strict'
 import { before, test } from 'node:test'
 import { deskOf } from './desk.mjs'
@@ -53,4 +53,26 @@ test('the 通报 is printed from 投诉统计', async () => {
   await click('打印通报')
   await inspect(page, 'case-bulletin')
   assert.match((await download(page, '打印')).replaceAll(/\s/g, ''), /诉求办理情况通报.*按期办结/)
+})
+
+test('an estate’s homes, dwellings and owners are each named', async () => {
+  const { page } = await at('street', '/estates')
+  const row = page.getByRole('row', { name: /临江花园/ })
+  assert.match(await row.innerText(), /房屋 94 套[^]*\/81 户业主/)
+  await row.getByRole('link', { name: '临江花园', exact: true }).click()
+  await page.getByText('房屋 94 套，其中住宅 84 户').waitFor()
+})
+
+test('with a zone chosen, the board counts its estate alone, which is finished and not unasked', async () => {
+  const estate = await makeEstate(token, '片区')
+  const days = { accepted_on: '2025-11-20', handed_over_on: '2025-12-01' }
+  const { id } = await call(token, 'PUT', `/estates/${estate.id}/finished`, days)
+  await call(token, 'PUT', '/projects/' + id, { batch_year: 2025, zone: '河东片区' })
+  const { page, seen } = await at('street', '/estates')
+  await page.getByLabel('片区', { exact: true }).selectOption('河东片区')
+  await page.getByRole('heading', { name: '鼓场街道河东片区的 1 个小区' }).waitFor()
+  await seen.settled()
+  const shown = (await page.locator('main').innerText()).replaceAll(/\s/g, '')
+  assert.match(shown, /房屋12套.*0个表决通过0个意愿通过.*0个尚无结论1个无记录.*无征询记录/)
+  await inspect(page, 'board-zone')
 })

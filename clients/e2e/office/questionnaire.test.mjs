@@ -101,6 +101,7 @@ test('a resident answers a matrix row by row, and 其他 on its question’s scr
   await p.page.locator('input:visible').fill('85')
   await p.tap('下一步：核对')
   await p.sees(/^其他（<b>路灯<\/b>不亮）$/)
+  assert.equal((await p.page.locator('.phone:visible').innerText()).split('各项是否满意').length - 1, 1)
   await picture(p, 'check')
   await p.tap('交上去')
   await p.sees('您家已经填好了')

@@ -14,7 +14,7 @@ import { call, logIn } from './staff.mjs'
 const DESK = { width: 1366, height: 650 }
 const ZOOMED = { width: 683, height: 384 } // the same window at 200 %
 // Screens of several cards ask once for each card; all others four times at most.
-const mostCalls = { '/settings': 9, '/notices/new': 8, '/notices/:id': 5, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 10, '/surveys/:id': 6, '/homes/:id': 5, '/estates/:id': 10, '/lifts/:id': 9, '/funds/lift/:id': 10, '/funds/lift/:id/balances': 11, '/projects/:id': 11 }
+const mostCalls = { '/notices/new': 8, '/notices/:id': 5, '/funds': 5, '/motions/:id/draft': 5, '/assemblies/:id/draft': 5, '/motions/:id': 10, '/surveys/:id': 6, '/homes/:id': 5, '/estates/:id': 10, '/lifts/:id': 9, '/funds/lift/:id': 10, '/funds/lift/:id/balances': 11, '/projects/:id': 11 }
 const behind = { street: [], community: [], county: [], department: [], admin: [], auditor: [] }
 
 before(async () => {
@@ -37,6 +37,7 @@ before(async () => {
     '/lifts/new', `/lifts/${lift.unit_id}`, `/lifts/plans/${lift.id}`, '/estates/import', `/estates/${estate}`, `/estates/${estate}/committee`, `/estates/${estate}/phones`, `/homes?estate=${estate}`, '/homes?incomplete=any', `/homes/${home}`,
     '/doubts', '/bindings', '/waiting-answers', '/representations', '/data-requests', '/grid-members', `/schemes/${scheme}`, `/schemes/${scheme}/draft`, '/projects/candidates', `/projects/${project}`,
     `/funds/lift/${lift.id}`, '/funds/bank-list', '/assessments/meetings', '/assessments/visits', '/account', '/parts',
+    ...['emergency', 'holidays', 'departments', 'routing', 'publicity', 'agents', 'committees', 'county'].map((section) => '/settings?section=' + section),
     '/lifts/presets', `/funds/lift/${lift.id}/balances`, '/messages', '/inbox', '/complaints/alerts', '/schemes/catalogue', '/assessments/weights',
     ...(await makeLongest(token)),
   ]

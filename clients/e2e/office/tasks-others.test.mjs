@@ -105,7 +105,7 @@ test('several cases are assigned at once, and the one that fails is named', asyn
 
 test('the longer terms of a category are set', async () => {
   const category = (await get('/complaint-categories')).items.at(-1)
-  const { page, dialog, send } = await at('street', '/settings')
+  const { page, dialog, send } = await at('street', '/settings?section=routing')
   const rules = page.locator('section', { hasText: '投诉分派规则' })
   await rules.getByRole('button').last().click()
   await fill(dialog, { 复杂事项期限: '44', 最长延期: '9', 此时间后收到的: '17:30' })

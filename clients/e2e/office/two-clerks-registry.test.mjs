@@ -132,8 +132,8 @@ test("a department's name leaves the colleague's wording of its duty", async (t)
   const code = 'dept_two_clerks'
   await call(token, 'PUT', '/departments/' + code, { name: '同改测试局', clause: '旧职责' })
   t.after(() => call(token, 'DELETE', '/departments/' + code))
-  const clerk = await openForm('street', '/settings', '修改同改测试局', { 名称: '同改测试办' })
-  const colleague = await openForm('admin', '/settings', '修改同改测试局', { 职责: '新职责' })
+  const clerk = await openForm('street', '/settings?section=departments', '修改同改测试局', { 名称: '同改测试办' })
+  const colleague = await openForm('admin', '/settings?section=departments', '修改同改测试局', { 职责: '新职责' })
   await colleague.send('保存')
 
   assert.match(await meetConflict(clerk), /职责 旧职责 → 新职责。您改的「名称」还在/)
@@ -145,7 +145,7 @@ test("a department's name leaves the colleague's wording of its duty", async (t)
 
 test('a new emergency number does not replace one of the same name', async () => {
   const typed = { 险情类型: '燃气', 联系单位: '同改抢修', 电话: '0857-7200011' }
-  const clerk = await openForm('street', '/settings', '增加电话', typed)
+  const clerk = await openForm('street', '/settings?section=emergency', '增加电话', typed)
   await call(admin, 'PUT', '/emergency-numbers', { danger: 'gas', label: '同改抢修', number: '0857-7200012' })
 
   assert.match(await meetConflict(clerk), /同改抢修电话 （空） → 0857-7200012/)

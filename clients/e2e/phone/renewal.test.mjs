@@ -53,6 +53,18 @@ test('a tenant sees the outage and the work of the day, the progress and whom to
   await p.page.locator('uni-swiper:visible img').first().waitFor()
 })
 
+test('a day without work has no card, at any stage', async (t) => {
+  const heads = { 邮电局宿舍: '您家小区的改造', 铁厂宿舍: '您家小区的改造', 银行宿舍: '您家小区的改造', 锅炉厂宿舍: '停止了' }
+  for (const [name, head] of Object.entries(heads)) {
+    const { estate, homes } = await made.stairwell(name, 0)
+    const p = await phone(t, (await made.residentOf(homes[0].id, 'tenant')).openid)
+    await p.go('renewal/index?id=' + estate.id)
+    await p.sees(head)
+    assert.doesNotMatch(await shownText(p), /今天|明天|没有施工安排/)
+    for (const card of await p.page.locator('.paper:visible').allInnerTexts()) assert.ok(card.trim(), name)
+  }
+})
+
 test('without a line the renewal shows what was there last, and says so', async (t) => {
   const p = await atHome(t, await made.residentOf(place.homes[2].id, 'tenant'), '小区改造')
   await p.sees('整个小区做完了41%')

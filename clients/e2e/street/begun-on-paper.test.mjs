@@ -153,7 +153,7 @@ test("an owner's objection holds last year's vote until two people have answered
   const street = await at('street', '/estates?stage=vote')
   assert.match(
     await street.page.getByRole('row', { name: estate.name }).innerText(),
-    new RegExp(`同意 12/13 户[^]*线下登记\\s*未经本系统计票`),
+    new RegExp(`同意 12/13 户业主[^]*线下登记\\s*未经本系统计票`),
   )
   await at('street', address)
   await openMenu(street.page, '打印')

@@ -14,7 +14,7 @@ import { dayAndTime } from '../words'
 import AssessmentTabs from './AssessmentTabs.vue'
 import { periods } from './periods'
 import RankingNotice from './RankingNotice.vue'
-import { explainNoScore, listMeasured } from './scores'
+import { explainNoScore, hasData, listMeasured } from './scores'
 import UnitScore from './UnitScore.vue'
 
 const choices = periods()
@@ -24,10 +24,16 @@ const params = computed(() => ({ path: { period: period.value } }))
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: params.value })))
 const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)))
 const hidden = computed(() => !!table.data.value?.ranks_hidden)
-const ranked = computed(() => units.value.filter((u) => u.rank))
-const unranked = computed(() => units.value.filter((u) => !u.rank))
+const listed = computed(() => units.value.filter(hasData))
+const others = computed(() => units.value.filter((u) => !hasData(u)))
+const ranked = computed(() => listed.value.filter((u) => u.rank))
+const unranked = computed(() => listed.value.filter((u) => !u.rank))
 const chosen = ref('')
-const open = computed<Schema['StaffAssessedBody'] | undefined>(() => units.value.find((u) => u.unit.code === chosen.value) ?? units.value[0])
+const open = computed<Schema['StaffAssessedBody'] | undefined>(() => units.value.find((u) => u.unit.code === chosen.value) ?? listed.value[0] ?? units.value[0])
+const chosenOther = computed({
+  get: (): string => others.value.find((u) => u.unit.code === chosen.value)?.unit.code ?? '',
+  set: (code: string) => (chosen.value = code),
+})
 const conducts = session.member!.rights.includes('assessments.conduct')
 const freezing = ref(false)
 
@@ -58,7 +64,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
     <div class="cols">
       <section class="card">
         <h2>{{ hidden ? '考核单位' : '排名' }} <small>{{ table.data.value!.frozen ? '已确定' : dayAndTime(table.data.value!.as_of) + ' 的数字，暂定' }}</small></h2>
-        <p v-if="!units.length" class="soft">这一期没有考核的单位。</p>
+        <p v-if="!listed.length" class="soft">这一期还没有数据。</p>
         <table class="t tight">
           <tbody>
             <tr v-for="u in ranked" :key="u.unit.code">
@@ -79,6 +85,10 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
             </tbody>
           </table>
         </template>
+        <select v-if="others.length" v-model="chosenOther" class="in others" aria-label="没有数据的单位">
+          <option value="" disabled>另有 {{ others.length }} 个单位没有数据</option>
+          <option v-for="{ unit } in others" :key="unit.code" :value="unit.code">{{ unit.name }}</option>
+        </select>
       </section>
       <UnitScore v-if="open" :key="period + open.unit.code" :period="period" :line="open" :conducts="conducts" :hide-points="hidden" :is-over="isOver" :frozen="table.data.value!.frozen" @changed="refreshOpenUnit" />
     </div>
@@ -91,6 +101,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
 <style scoped>
 .cols { grid-template-columns: minmax(0, 1fr) minmax(0, 1fr); }
 .in { margin: 0; width: auto; }
+.others { margin-top: 12px; }
 h3 { font-size: 14px; margin-top: 16px; }
 td.n:first-child { width: 24px; }
 </style>

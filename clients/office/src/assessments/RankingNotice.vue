@@ -17,7 +17,7 @@ const dismissal = useAction(async (): Promise<void> => {
     <p>建议考核不排名、表决参与率不计分，以免加重基层负担、诱发代填选票。您的现有设置没有改动。</p>
     <p>
       <template v-if="notice.ranks_shown"
-        >目前显示名次和分数，可在<RouterLink to="/settings">县级设置</RouterLink>中隐藏。</template
+        >目前显示名次和分数，可在<RouterLink to="/settings?section=county">县级设置</RouterLink>中隐藏。</template
       >
       <template v-else
         >目前表决参与率计分，可在<RouterLink to="/assessments/weights">指标的权重</RouterLink>中改为

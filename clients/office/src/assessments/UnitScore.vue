@@ -6,7 +6,7 @@ import CorrectButton from '../corrections/CorrectButton.vue'
 import FormDialog from '../parts/FormDialog.vue'
 import { day } from '../words'
 import HandItems from './HandItems.vue'
-import { describeIndicator, explainNoScore } from './scores'
+import { describeIndicator, explainNoScore, listMeasured } from './scores'
 
 // How the points of one unit come about, and what was said against them.
 const props = defineProps<{ period: string; line: Schema['StaffAssessedBody']; conducts: boolean; hidePoints: boolean; isOver: boolean; frozen: boolean }>()
@@ -44,10 +44,10 @@ const typed = { words, upheld }
 
 <template>
   <section class="card">
-    <h2>{{ line.unit.name }} <small>{{ hidePoints ? '各项指标' : line.measured_weight ? `${line.score.toFixed(2)} 分的计分明细，有数据的指标满分 ${line.measured_weight} 分` : explainNoScore(line) }}</small></h2>
+    <h2>{{ line.unit.name }} <small>{{ hidePoints && listMeasured(line).length ? '各项指标' : line.measured_weight ? `${line.score.toFixed(2)} 分的计分明细，有数据的指标满分 ${line.measured_weight} 分` : explainNoScore(line) }}</small></h2>
     <table class="t tight">
       <tbody>
-        <tr v-for="i in line.indicators" :key="i.code">
+        <tr v-for="i in listMeasured(line).length ? line.indicators : []" :key="i.code">
           <td>{{ i.label }}<br /><small class="soft">{{ i.evidence.no_data ? (hidePoints ? '这一期没有' : '这一期没有，不算分') : `${i.evidence.numerator_is} ${i.evidence.numerator} / ${i.evidence.denominator_is} ${i.evidence.denominator}` }}<template v-if="i.evidence.note"><br />{{ i.evidence.note }}</template></small></td>
           <td class="n">{{ describeIndicator(i, hidePoints) }}</td>
         </tr>

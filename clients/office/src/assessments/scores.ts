@@ -6,6 +6,9 @@ type Indicator = Schema['StaffIndicatorBody']
 /** The indicators that have data. The others have no score, although the API says 0. */
 export const listMeasured = (unit?: Unit): Indicator[] => (unit?.indicators ?? []).filter((i) => !i.evidence.no_data)
 
+/** Whether a period has anything on a unit: an indicator, points by hand or an objection. */
+export const hasData = (unit: Unit): boolean => !!(listMeasured(unit).length || unit.items.length || unit.objection)
+
 /** The indicator that lost the most points, if any lost some. */
 export function findWeakest(unit?: Unit): Indicator | undefined {
   const lossOf = (i: Indicator): number => i.weight - i.score

@@ -18,13 +18,13 @@ const link = computed((): { to: string; right: string } => {
 })
 
 const figure = computed(() => {
-  const { agree, participating, roll = 0 } = props.bar
+  const { agree, participating, roll = 0, unit } = props.bar
   if (props.buildings) {
     const passed = props.buildings.filter(({ outcome }) => outcome === 'passed')
     return { label: '通过', value: passed.length, whole: props.buildings.length, unit: '栋' }
   }
   if (participating === undefined) return undefined
-  return { label: agree === undefined ? '参与' : '同意', value: agree ?? participating, whole: roll, unit: '户' }
+  return { label: agree === undefined ? '参与' : '同意', value: agree ?? participating, whole: roll, unit }
 })
 
 const note = computed((): string => {
@@ -32,8 +32,8 @@ const note = computed((): string => {
   return [lacks && state, detail].filter(Boolean).join('，')
 })
 
-const describeBuilding = ({ label, agree, roll, state_words: state }: Bar): string =>
-  agree === undefined ? `${label} ${state}` : `${label} ${state}，同意 ${agree}/${roll} 户`
+const describeBuilding = ({ label, agree, roll, unit, state_words: state }: Bar): string =>
+  agree === undefined ? `${label} ${state}` : `${label} ${state}，同意 ${agree}/${roll} ${unit}`
 
 const partsOf = ({ agree = 0, participating = 0 }: Bar): { value: number; look?: Look }[] => [
   { value: agree },

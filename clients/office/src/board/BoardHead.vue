@@ -14,8 +14,8 @@ const props = defineProps<{ board: Board; title: string }>()
 const route = useRoute()
 
 const crumb = computed((): string => {
-  const homes = props.board.summary?.homes
-  return '截至 ' + fullDayAndTime(props.board.as_of) + (homes ? ` · 共 ${count(homes)} 户` : '')
+  const homes = props.board.selected?.homes
+  return '截至 ' + fullDayAndTime(props.board.as_of) + (homes ? ` · 房屋 ${count(homes)} 套，含商铺、车位` : '')
 })
 
 const PAPERS = { pdf: '打印进展表', xlsx: '下载 Excel' }
@@ -32,7 +32,7 @@ function loadPaper(type: keyof typeof PAPERS): Parameters<typeof saveFile>[0] {
       <DownloadButton
         v-for="(words, type) in PAPERS"
         :key="type"
-        :name="`${board.area.name}进展表${dateOf()}.${type}`"
+        :name="`${board.area.name}${route.query.zone ?? ''}进展表${dateOf()}.${type}`"
         :load="() => loadPaper(type)"
       >
         <LineIcon :name="type === 'pdf' ? 'printer' : 'download'" /> {{ words }}

@@ -114,7 +114,7 @@ const stageAge = computed((): string => {
         {{ row.poll.waiting_answers }} 份手机作答待核对
       </FigureLink>
       <small>
-        <template v-if="place">{{ place }} · </template>{{ count(row.homes) }} 户
+        <template v-if="place">{{ place }} · </template>{{ isLift ? `${row.homes} 户` : `房屋 ${count(row.homes)} 套` }}
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">
           待补 {{ count(row.incomplete) }}
         </FigureLink>
@@ -129,7 +129,7 @@ const stageAge = computed((): string => {
     </td>
     <td class="consent">
       <BoardConsent v-if="row.bar" :bar="row.bar" :buildings="row.building_bars" :home="owner.home" />
-      <small v-else>尚未征询</small>
+      <small v-else>{{ isLift || row.consent_group === 'not_asked' ? '尚未征询' : '无征询记录' }}</small>
     </td>
     <td class="paid" :class="{ nothing: !money }">
       <template v-if="money">

@@ -8,14 +8,21 @@ import LineIcon from '../parts/LineIcon.vue'
 import { CODES } from '../words'
 import { shortYuan } from './board'
 
-// The figures above the board. Each count of consent filters it, in the place of a stage.
-const props = defineProps<{ summary: Schema['StaffBoardSummary'] }>()
+// The figures of the estates that the filters select. Each count of consent is a filter too.
+const props = defineProps<{ summary: Schema['StaffBoardSummary']; groups: Record<string, number> }>()
 const route = useRoute()
 const router = useRouter()
 
-function toggleConsent(state: string): void {
-  const { area, zone, consent } = route.query
-  void router.replace({ query: { area, zone, consent: consent === state ? undefined : state } })
+const RARE_GROUPS = ['unrecorded', 'stopped']
+const offered = computed((): string[] =>
+  Object.keys(CODES.consent_group).filter(
+    (group) => !RARE_GROUPS.includes(group) || props.groups[group] || group === route.query.consent,
+  ),
+)
+
+function toggleConsent(group: string): void {
+  const { area, zone, stage, consent } = route.query
+  void router.replace({ query: { area, zone, stage, consent: consent === group ? undefined : group } })
 }
 
 const sums = computed(() => [
@@ -44,12 +51,12 @@ const causes = computed((): string[] => {
       <h2><LineIcon name="vote" />居民同意</h2>
       <div role="group" aria-label="按居民同意筛选">
         <button
-          v-for="(words, state) in CODES.consent_state"
-          :key="state"
-          :aria-pressed="route.query.consent === state"
-          @click="toggleConsent(String(state))"
+          v-for="group in offered"
+          :key="group"
+          :aria-pressed="route.query.consent === group"
+          @click="toggleConsent(group)"
         >
-          <BigFigure :value="summary.consent_states[state] ?? 0" unit="个" /> <small>{{ words }}</small>
+          <BigFigure :value="groups[group] ?? 0" unit="个" /> <small>{{ CODES.consent_group[group] }}</small>
         </button>
       </div>
     </section>
@@ -105,15 +112,15 @@ small {
   font-size: 13px;
 }
 .consents {
-  flex: 1 1 320px;
+  flex: 2 1 420px;
 }
 .consents > div {
   display: grid;
-  grid-template-columns: repeat(4, 1fr);
+  grid-template-columns: repeat(auto-fit, minmax(58px, 1fr));
   margin: 6px -8px 0;
 }
 .consents button {
-  padding: 4px 8px;
+  padding: 4px 0 4px 8px;
   border: 0;
   background: none;
   text-align: left;
@@ -129,7 +136,7 @@ small {
 }
 .summary > .sums {
   display: grid;
-  flex: 2 1 470px;
+  flex: 1 1 460px;
   grid-template-columns: repeat(4, auto);
   align-content: start;
   align-items: baseline;
@@ -154,7 +161,7 @@ small {
   font-weight: 700;
 }
 .attention {
-  flex: 1 1 240px;
+  flex: 1 1 180px;
 }
 .attention small span {
   display: inline-block;

@@ -11,8 +11,9 @@ import MenuButton from '../parts/MenuButton.vue'
 import NoEstate from '../registry/NoEstate.vue'
 import PracticeEstate from '../registry/PracticeEstate.vue'
 import RetiredEstates from '../registry/RetiredEstates.vue'
+import { ESTATE_STAGES } from '../way/stages'
 import { count } from '../words'
-import { may, useBoard } from './board'
+import { may, nameBoard, useBoard } from './board'
 import BoardHead from './BoardHead.vue'
 import BoardTable from './BoardTable.vue'
 import BoardTiles from './BoardTiles.vue'
@@ -41,7 +42,7 @@ const { data: firstDay } = useQuery(async () =>
 <template>
   <LoadState :data="board" :failed="failed" @again="refresh">
     <template v-if="board">
-      <BoardHead :board="board" :title="isEmpty ? '小区' : `${board.area.name}的 ${count(board.estates)} 个小区`">
+      <BoardHead :board="board" :title="isEmpty ? '小区' : nameBoard(board, route.query, ESTATE_STAGES, '个小区')">
         <MenuButton words="更多">
           <SatisfactionPapers v-if="!isEmpty && may('reports.export')" />
           <template v-if="keepsRegistry">
@@ -74,7 +75,7 @@ const { data: firstDay } = useQuery(async () =>
         正在进行的表决（{{ votes }}）照旧，由名册公布时的产权人参加。
       </p>
       <ActionNote class="stored" :refused="tickedRefused" />
-      <BoardTiles v-if="!isEmpty" :summary="board.summary!" />
+      <BoardTiles v-if="!isEmpty" :summary="board.selected!" :groups="board.consent_groups!" />
       <BoardTable v-model:ticked="ticked" :board="board" of="estates">
         <p>暂无小区。</p>
         <NoEstate v-if="firstDay" :day="firstDay" />

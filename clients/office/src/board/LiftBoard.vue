@@ -2,8 +2,8 @@
 import LiftRequests from '../lifts/LiftRequests.vue'
 import LoadState from '../parts/LoadState.vue'
 import MenuButton from '../parts/MenuButton.vue'
-import { count } from '../words'
-import { may, useBoard } from './board'
+import { LIFT_STAGES } from '../way/stages'
+import { may, nameBoard, useBoard } from './board'
 import BoardHead from './BoardHead.vue'
 import BoardTable from './BoardTable.vue'
 
@@ -15,7 +15,7 @@ const { data: board, failed, refresh } = useBoard('/api/v1/staff/board/lifts')
     <template v-if="board">
       <BoardHead
         :board="board"
-        :title="board.lifts ? `${board.area.name}的 ${count(board.lifts)} 部加装电梯` : '加装电梯'"
+        :title="board.lifts ? nameBoard(board, $route.query, LIFT_STAGES, '部加装电梯') : '加装电梯'"
       >
         <MenuButton v-if="may('lifts.presets')" words="更多">
           <RouterLink class="button" to="/lifts/presets">常用系数表</RouterLink>

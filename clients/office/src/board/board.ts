@@ -1,9 +1,10 @@
 import { shallowRef, watch } from 'vue'
-import { useRoute } from 'vue-router'
+import { useRoute, type LocationQuery } from 'vue-router'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
-import { yuan } from '../words'
+import type { Stages } from '../way/stages'
+import { CODES, count, yuan } from '../words'
 
 export type Board = Schema['StaffBoardBody']
 export type BoardItem = Schema['StaffBoardItem']
@@ -20,6 +21,13 @@ export const shortYuan = (fen: number): string => yuan(fen).replace(/\.00$/, '')
 
 /** The board with some estates ticked. */
 export const linkToTicked = (estateIds: string[]): string => '/estates?ticked=' + estateIds.join()
+
+/** The heading, which counts the rows that the filters select, and names the filters. */
+export function nameBoard(board: Board, query: LocationQuery, stages: Stages, things: string): string {
+  const consents: Record<string, string> = { ...CODES.consent_state, ...CODES.consent_group }
+  const filters = [stages.words[String(query.stage)], consents[String(query.consent)]].filter(Boolean).join('、')
+  return `${board.area.name}${query.zone ?? ''}的 ${count(board.total)} ${things}${filters && `（${filters}）`}`
+}
 
 const MOST_IDS = 100 // in one request
 
@@ -50,7 +58,8 @@ export function useBoard(
       area: area as string,
       zone: zone as string,
       stage: stage as never,
-      consent_state: consent as never,
+      // A sent link may ask for all that passed, which is no single group.
+      ...(consent === 'passed' ? { consent_state: 'passed' as const } : { consent_group: consent as never }),
       page: Number(page ?? 1),
       page_size: PAGE_SIZE,
     }

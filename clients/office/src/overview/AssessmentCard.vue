@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { api, want } from '../api/client'
 import { useQuery } from '../api/query'
 import { periods } from '../assessments/periods'
-import { explainNoScore, findWeakest, listMeasured } from '../assessments/scores'
+import { explainNoScore, findWeakest, hasData, listMeasured } from '../assessments/scores'
 import LoadState from '../parts/LoadState.vue'
 
 // The present quarter's assessment: who stands where, and what costs one's own
@@ -12,7 +12,7 @@ const props = defineProps<{ unit: string }>()
 const period = periods()[0]!.code
 
 const table = useQuery(() => want(api.GET('/api/v1/staff/assessments/{period}', { params: { path: { period } } })))
-const units = computed(() => [...(table.data.value?.units ?? [])].sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)).slice(0, 4))
+const units = computed(() => (table.data.value?.units ?? []).filter(hasData).sort((a, b) => (a.rank ?? 99) - (b.rank ?? 99)).slice(0, 4))
 const own = computed(() => table.data.value?.units?.find((u) => u.unit.name?.startsWith(props.unit)))
 const measured = computed(() => listMeasured(own.value))
 const weakest = computed(() => findWeakest(own.value))
@@ -28,6 +28,7 @@ const weakest = computed(() => findWeakest(own.value))
           <tr v-if="!measured.length"><td class="soft">{{ unit }}本季度暂无数据。</td></tr>
         </tbody>
       </table>
+      <p v-else-if="!units.length" class="soft">本季度暂无数据。</p>
       <table v-else class="t tight">
         <tbody><tr v-for="u in units" :key="u.unit.code"><td>{{ u.unit.name }}</td><td class="n">{{ u.reached_percent == null ? explainNoScore(u) : `得分率 ${u.reached_percent.toFixed(2)}%` }}</td><td class="n">{{ u.rank ? `第 ${u.rank} 名` : '不排名' }}</td></tr></tbody>
       </table>

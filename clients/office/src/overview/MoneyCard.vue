@@ -29,7 +29,7 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
       <tbody>
         <tr>
           <td>完成改造</td><td class="gb"><BarLine :whole="renovation.households" :parts="[{ value: renovation.done_households }]" /></td>
-          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 户</td>
+          <td class="n">{{ count(renovation.done_households) }} / {{ count(renovation.households) }} 户住宅</td>
         </tr>
         <tr v-for="row in funding" :key="row.words">
           <td>{{ row.words }}</td><td class="gb"><BarLine v-if="row.words !== RESIDENTS" :whole="row.pledged" :parts="[{ value: row.paid }]" /></td>
@@ -43,7 +43,7 @@ const overall = computed(() => survey.value?.questions?.find((q) => q.code === s
         </tr>
       </tbody>
     </table>
-    <p class="hint">{{ renovation.estates }} 个小区，{{ renovation.done_estates }} 个已验收移交。到账含加装电梯，不含折价。</p>
+    <p class="hint">应改造的 {{ renovation.estates }} 个小区中，{{ renovation.done_estates }} 个已验收移交。到账含加装电梯，不含折价。</p>
     <p v-if="survey && overall" class="hint">满意率来自《{{ survey.title }}》的“{{ overall.label }}”，调查范围：{{ survey.audience }}{{ survey.papers_only ? '，仅按纸质问卷统计' : '' }}。</p>
   </section>
 </template>

@@ -26,7 +26,7 @@ const facts = computed(() => {
   const p = props.project
   const all = [
     ['项目编号', p.number],
-    ['规模', `${p.buildings} 栋 ${count(p.households)} 户 ${homeArea(p.area_m2)}`],
+    ['规模', `${p.buildings} 栋，住宅 ${count(p.households)} 户 ${homeArea(p.area_m2)}`],
     ['代建单位', p.party_name],
     ['总投资', p.total_fen ? yuan(p.total_fen) + ' 元' : '未填'],
     ...p.money_groups.map((group) => [group.name, describeMoney(group)]),

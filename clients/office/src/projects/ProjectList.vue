@@ -35,7 +35,7 @@ const table = useAction(() => saveFile(api.GET('/api/v1/staff/projects.xlsx', { 
       <div v-if="!projects.data.value?.total" class="empty"><p v-if="session.member!.role === 'department'">暂无改造项目。街道指定本单位参与的项目会列在这里。</p><p v-else>暂无改造项目。小区摸底、征询意愿以后，编制方案时会列在这里。</p><p v-if="may('registry.read')"><RouterLink class="button" to="/estates">查看小区</RouterLink></p></div>
       <template v-else>
         <table class="t">
-          <thead><tr><th>项目</th><th>阶段</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">户数</th></tr></thead>
+          <thead><tr><th>项目</th><th>阶段</th><th>工程进度</th><td /><th class="n">待整改</th><th class="n">住宅（户）</th></tr></thead>
           <tbody>
             <tr v-for="p in projects.data.value.items" :key="p.id">
               <td><RouterLink :to="`/estates/${p.estate_id}?project=${p.id}`">{{ p.name }}</RouterLink><span v-if="p.zone" class="soft">　{{ p.estate }}{{ p.zone === p.name ? '' : ' · ' + p.zone }}</span></td><td>{{ CODES.estate_stage[p.stage!] }} <span v-if="p.delays?.length" class="late" :title="p.delays.map((delay) => delay.message).join('；')">超期</span></td>

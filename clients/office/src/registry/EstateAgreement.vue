@@ -3,7 +3,7 @@ import { computed } from 'vue'
 import { rateWords } from '../motions/ratios'
 import LineIcon from '../parts/LineIcon.vue'
 import { count } from '../words'
-import type { Agreement } from './affairs'
+import { unitOf, type Agreement } from './affairs'
 
 // What the estate's residents said, as the gates read it. Each share names its base.
 const props = defineProps<{ agreement: Agreement }>()
@@ -30,7 +30,7 @@ const heads = computed(() => {
       <small class="soft">各栋分别表决，票数不合并。每一栋都通过才算通过。</small>
     </p>
     <p v-else-if="heads">
-      <b>{{ count(heads.agree) }}</b>/{{ count(heads.roll) }} 户同意
+      <b>{{ count(heads.agree) }}</b>/{{ count(heads.roll) }} {{ unitOf(agreement.matter) }}同意
       <small class="soft">
         {{ count(heads.roll) }} 户中 {{ count(heads.part) }} 户参与（{{ rateWords(agreement.participating_bp) }}），其中
         {{ rateWords(agreement.agree_bp) }} 同意。

@@ -26,8 +26,8 @@ import WorksCard from '../projects/WorksCard.vue'
 import { loadProject } from '../projects/writes'
 import { newEstateOwner, onAskedForm } from '../way/errand'
 import EstateWay from '../way/EstateWay.vue'
-import { homeArea, count, fullDay } from '../words'
-import { findRunningVote } from './affairs'
+import { homeArea, fullDay } from '../words'
+import { describeHomes, findRunningVote } from './affairs'
 import EstateAffairs from './EstateAffairs.vue'
 import EstateAgreement from './EstateAgreement.vue'
 import EstateFindings from './EstateFindings.vue'
@@ -128,7 +128,7 @@ const NEW_THINGS = {
       <PageHead :title="e.name">
         <template #crumb>
           <RouterLink to="/estates">小区</RouterLink> /
-          {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${count(e.properties)} 户 ${homeArea(e.area_m2)}`].filter(Boolean).join(' · ') }}
+          {{ [e.community, e.built_year ? e.built_year + ' 年建成' : '建成年份不详', `${describeHomes(e)} ${homeArea(e.area_m2)}`].filter(Boolean).join(' · ') }}
         </template>
         <RouterLink v-if="!showsResidents" class="button" :to="`/homes?estate=${id}${e.retired_at ? '&retired=1' : ''}`">房屋名册</RouterLink>
         <MenuButton v-if="!e.retired_at" words="新建">

@@ -7,6 +7,7 @@ import BigFigure from '../parts/BigFigure.vue'
 import ConsentMeter from '../parts/ConsentMeter.vue'
 import LineIcon from '../parts/LineIcon.vue'
 import { CODES, count, daysLeft, fullDayAndTime } from '../words'
+import { unitOf } from './affairs'
 
 // The turnout of a published vote that is not sealed. It shows no choices.
 const props = defineProps<{ motion: Schema['StaffMotionBody'] }>()
@@ -44,7 +45,7 @@ const term = computed((): [string, string] => {
       <RouterLink :to="'/motions/' + motion.id">看各户</RouterLink>
     </h2>
     <div class="figure">
-      <BigFigure :value="motion.tally.participating.heads" :whole="motion.roll.heads" unit="户已参与" size="large" />
+      <BigFigure :value="motion.tally.participating.heads" :whole="motion.roll.heads" :unit="unitOf(motion.kind) + '已参与'" size="large" />
       <p class="n">
         <b>{{ term[0] }}</b>
         <small>{{ term[1] }}</small>

@@ -32,10 +32,17 @@ export function findRunningVote({ motions, way }: Page): Motion | undefined {
   return running.find((m) => m.id === way.next?.target_id) ?? running.find((m) => decides(m, way.agreement))
 }
 
-function voteRow({ id, title, status, hold, roll, tally, closes_at: closesAt }: Motion): Affair {
+/** An estate's size. Projects and polls count only its dwellings. */
+export const describeHomes = ({ properties, dwellings }: Page['estate']): string =>
+  (properties === dwellings ? '' : `房屋 ${count(properties)} 套，其中`) + `住宅 ${count(dwellings)} 户`
+
+/** The measure word of a roll: a poll counts dwellings, and a vote counts owners. */
+export const unitOf = (kind: string): string => (kind === 'willingness' ? '户' : '户业主')
+
+function voteRow({ id, kind, title, status, hold, roll, tally, closes_at: closesAt }: Motion): Affair {
   const state = [
     hold ? '暂缓封存' : CODES.motion_status[status],
-    roll && tally && status !== 'scheduled' && `${count(tally.participating.heads)}/${count(roll.heads)} 户已参与`,
+    roll && tally && status !== 'scheduled' && `${count(tally.participating.heads)}/${count(roll.heads)} ${unitOf(kind)}已参与`,
     status === 'open' && fullDay(closesAt) + '截止',
   ]
   const link = '/motions/' + id + (status === 'draft' ? '/draft' : '')
@@ -89,11 +96,11 @@ export function listRunning(page: Page): Affair[] {
   return [...rows, ...page.cases.map(caseRow)].sort((a, b) => Number(!!b.late) - Number(!!a.late))
 }
 
-function describeVote({ tally, roll, caveat, status, method }: Motion): string {
+function describeVote({ kind, tally, roll, caveat, status, method }: Motion): string {
   if (caveat) return CODES.caveat[caveat]!
   if (!tally?.outcome || !roll) return CODES.motion_status[status]!
   const agreed = method === 'yes_no' && tally.agree ? `，${count(tally.agree.heads)} 户同意` : ''
-  const turnout = `${count(roll.heads)} 户中 ${count(tally.participating.heads)} 户参与`
+  const turnout = `${count(roll.heads)} ${unitOf(kind)}中 ${count(tally.participating.heads)} 户参与`
   return `${CODES.outcome[tally.outcome]}：${turnout}${agreed}`
 }
 

@@ -33,7 +33,7 @@ const remove = useAction(async (id: string) => {
     </table>
     <ActionNote :refused="remove.refused.value" />
     <p class="ends"><button @click="writing = true">增加</button></p>
-    <FormDialog v-if="writing" title="不能当代理人的" deed="增加" :run="store" @close="writing = false">
+    <FormDialog v-if="writing" title="不能当代理人的" deed="增加" :keep="form" :run="store" @close="writing = false">
       <label>姓名<input v-model="form.name" required maxlength="50" /></label>
       <label>电话<input v-model="form.phone" required inputmode="tel" /></label>
       <label class="w">原因<select v-model="form.why" required><option value="" disabled>请选择</option><option v-for="(words, why) in WHY" :key="why" :value="why">{{ words }}</option></select></label>

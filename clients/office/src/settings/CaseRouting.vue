@@ -1,5 +1,6 @@
 <script setup lang="ts">
 import { ref } from 'vue'
+import { useCounty } from '../api/areas'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { useEdit } from '../drafts/useEdit'
@@ -8,7 +9,7 @@ import LoadState from '../parts/LoadState.vue'
 
 // Which department handles what residents report, and in how many working days.
 type Category = Schema['CategoryBody']
-defineProps<{ editsShared: boolean }>()
+const { data: county } = useCounty()
 const categories = useQuery(() => want(api.GET('/api/v1/staff/complaint-categories')))
 const chosen = ref<Category>()
 const departments = useQuery(async () => (chosen.value ? (await want(api.GET('/api/v1/staff/departments'))).items : []))
@@ -55,7 +56,7 @@ async function store(): Promise<void> {
 
 <template>
   <section class="card">
-    <h2>投诉分派规则 <small>从改的当天起，对新的投诉有效；{{ editsShared ? '街道另有设置的，以街道的为准' : '修改只影响本街道' }}</small></h2>
+    <h2>投诉分派规则 <small v-if="county">从改的当天起，对新的投诉有效；{{ county.edits_shared ? '街道另有设置的，以街道的为准' : '修改只影响本街道' }}</small></h2>
     <LoadState :data="categories.data.value" :failed="categories.failed.value" @again="categories.refresh">
       <table class="t tight">
         <thead><tr><th>事项</th><th>主办</th><th>协办</th><th class="n">办结（工作日）</th><td /></tr></thead>
@@ -68,7 +69,7 @@ async function store(): Promise<void> {
       </table>
     </LoadState>
     <FormDialog v-if="chosen" :title="chosen.label" deed="保存" :edit="edit" :keep="form" :keep-for="chosen.code" :run="store" @close="chosen = undefined">
-      <label class="w">名称<input v-model="form.label" required maxlength="50" :readonly="!editsShared" /></label>
+      <label class="w">名称<input v-model="form.label" required maxlength="50" :readonly="!county?.edits_shared" /></label>
       <label>主办<select v-model="form.department"><option v-for="d in departments.data.value" :key="d.code" :value="d.code">{{ d.name }}</option></select></label>
       <label>几个工作日办结<input v-model.number="form.resolve_working_days" type="number" min="1" max="60" required /></label>
       <label>复杂事项期限（工作日）<input v-model.number="form.complex_working_days" type="number" min="1" max="90" required /></label>

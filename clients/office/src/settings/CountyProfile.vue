@@ -1,13 +1,15 @@
 <script setup lang="ts">
-import { want, type Schema } from '../api/client'
+import { useCounty } from '../api/areas'
+import { want } from '../api/client'
 import { useEdit } from '../drafts/useEdit'
 import FormButton from '../parts/FormButton.vue'
+import LoadState from '../parts/LoadState.vue'
 
 // What the county sets for all its streets.
-const props = defineProps<{ county: Schema['StaffCountyBody']; mayEdit: boolean }>()
-const emit = defineEmits<{ saved: [] }>()
+defineProps<{ mayEdit: boolean }>()
+const { data: county, failed, refresh } = useCounty()
 const edit = useEdit(
-  () => props.county,
+  () => county.value,
   ({ policy_title, policy_number, built_until, hide_ranks }) => ({
     policy_title,
     policy_number,
@@ -27,12 +29,12 @@ const { form } = edit
 
 async function store(): Promise<void> {
   await want(edit.PUT('/api/v1/staff/county', { body: form }))
-  emit('saved')
+  await refresh()
 }
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="county" class="card">
     <h2>
       县级设置 <small>{{ county.name }}各街道共用{{ mayEdit ? '' : '，由县级管理员修改' }}</small>
     </h2>
@@ -67,4 +69,5 @@ async function store(): Promise<void> {
       </FormButton>
     </p>
   </section>
+  <LoadState v-else :data="county" :failed="failed" @again="refresh" />
 </template>

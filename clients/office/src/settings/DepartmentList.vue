@@ -1,5 +1,6 @@
 <script setup lang="ts">
-import { ref } from 'vue'
+import { computed, ref } from 'vue'
+import { useCounty } from '../api/areas'
 import { api, want, type Schema } from '../api/client'
 import { useQuery } from '../api/query'
 import { session } from '../api/session'
@@ -9,11 +10,11 @@ import FormDialog from '../parts/FormDialog.vue'
 import LoadState from '../parts/LoadState.vue'
 
 type Department = Pick<Schema['ComplaintsKnownDepartment'], 'code'> & Partial<Schema['ComplaintsDepartmentChange']>
-const props = defineProps<{ editsShared: boolean }>()
-const emit = defineEmits<{ changed: [] }>()
+const { data: county } = useCounty()
+const editsShared = computed((): boolean => !!county.value?.edits_shared)
 const seesContacts = session.member!.rights.includes('complaints.read')
 // The office of a street is the street's own; the other departments are the county's.
-const mayEdit = (code: string) => (code === 'street' ? session.member!.area.length > 6 : props.editsShared)
+const mayEdit = (code: string) => (code === 'street' ? session.member!.area.length > 6 : editsShared.value)
 const departments = useQuery(() => want(api.GET('/api/v1/staff/departments')))
 const asked = ref<'' | 'new' | 'change'>('')
 const edit = useEdit(
@@ -37,12 +38,10 @@ async function store(): Promise<void> {
   if (asked.value === 'new') await want(writeNew.PUT('/api/v1/staff/departments/{code}', request))
   else await want(edit.PUT('/api/v1/staff/departments/{code}', request))
   await departments.refresh()
-  emit('changed')
 }
 async function retire(code: string) {
   await want(api.DELETE('/api/v1/staff/departments/{code}', { params: { path: { code } } }))
   await departments.refresh()
-  emit('changed')
 }
 </script>
 
@@ -66,7 +65,7 @@ async function retire(code: string) {
       </table>
     </LoadState>
     <p v-if="editsShared" class="ends"><button @click="open()">增加部门</button></p>
-    <p v-else class="hint">部门各街道共用，由县级管理员增加、修改和停用。</p>
+    <p v-else-if="county" class="hint">部门各街道共用，由县级管理员增加、修改和停用。</p>
     <FormDialog
       v-if="asked"
       :title="asked === 'new' ? '增加部门' : edit.record.name!"

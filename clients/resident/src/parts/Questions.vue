@@ -46,6 +46,8 @@ const at = ref(props.begun ? Math.max(firstOpen, 0) : 0)
 const checks = ref(!!props.amend || props.review)
 const reviewed = ref<string[]>([]) // the questions that the last screen has listed
 const head = computed(() => props.amend?.head ?? '都对吗？对就交上去')
+// The last screen names the question of a matrix once, above its rows.
+const stemAt = (i: number): string => (asked.value[i].matrix !== asked.value[i - 1]?.matrix && asked.value[i].matrix) || ''
 const all = ref(false)
 const q = computed(() => asked.value[Math.min(at.value, asked.value.length - 1)])
 const answer = computed(() => answers.value[q.value.code])
@@ -151,14 +153,15 @@ function edit(i: number) {
 }
 </script>
 <template>
-  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, lastNote ?? '', ...asked.flatMap((x) => [titleOf(x), sayWithLine(x)])]" :inner="!review" @back="amend ? emit('back') : edit(asked.length - 1)">
+  <Screen v-if="checks" :title="title" :who="who" :aloud="[head, lastNote ?? '', ...asked.flatMap((x, i) => [stemAt(i), x.label, sayWithLine(x)])]" :inner="!review" @back="amend ? emit('back') : edit(asked.length - 1)">
     <slot name="warning" />
     <view class="ask">{{ head }}</view>
     <view v-if="lastNote" class="lead">{{ lastNote }}</view>
     <view class="paper list">
       <button v-for="(x, i) in asked" :key="x.code" class="row" @click="edit(i)">
         <view>
-          <view class="small">{{ titleOf(x) }}</view>
+          <view v-if="stemAt(i)">{{ stemAt(i) }}</view>
+          <view class="small">{{ x.label }}</view>
           <view class="strong">{{ sayWithLine(x) }}</view>
         </view>
       </button>

@@ -33,7 +33,6 @@ const schemes = useQuery(
 const allReports = ref(false)
 const project = computed(() => data.value?.project)
 const isStopped = computed(() => !!project.value?.stopped_on)
-const head = computed(() => (isStopped.value ? '小区的改造项目停止了' : '您家这里，今明两天的安排'))
 const homes = computed(() => (home.value ? [home.value, ...otherHomes.value] : []))
 const days = computed(() => {
   const places = homes.value.flatMap((h) => [h.estate_id, h.building_id, h.unit_id])
@@ -44,7 +43,14 @@ const days = computed(() => {
     name: `${name} ${dayOfWeek(Date.now() + ahead * dayLong)}`,
     happenings: listHappenings(disruptions, data.value?.days ?? [], ahead),
   }))
-  return both.filter((day) => !isStopped.value || day.happenings.length)
+  return both.filter((day) => day.happenings.length)
+})
+const head = computed((): string => {
+  if (isStopped.value) return '小区的改造项目停止了'
+  if (days.value.length) return '您家这里，今明两天的安排'
+  const { started, finished, accepted } = project.value?.dates ?? {}
+  const isBuilding = started?.actual && !finished?.actual && !accepted?.actual
+  return isBuilding ? '您家这里，今明两天没有施工安排' : '您家小区的改造'
 })
 const laterDays = computed(() => data.value?.days.filter((d) => daysAhead(d.on) > 1) ?? [])
 const reports = computed(() =>
@@ -58,7 +64,7 @@ const reports = computed(() =>
 )
 const aloud = computed(() => [
   head.value,
-  ...days.value.flatMap((d) => [d.name, ...(d.happenings.length ? d.happenings.map((h) => h.head) : ['没有施工安排'])]),
+  ...days.value.flatMap((d) => [d.name, ...d.happenings.map((h) => h.head)]),
   ...(project.value ? [sayProgress(project.value), ...sayMilestones(project.value)] : []),
 ])
 const open = () => Promise.all([show(), showHome(), schemes.show()])
@@ -84,7 +90,6 @@ onShow(open)
     <view v-for="day in days" :key="day.name" class="paper list">
       <view class="small work-day">{{ day.name }}</view>
       <view>
-        <ListRow v-if="!day.happenings.length" head="没有施工安排" still />
         <ListRow
           v-for="happening in day.happenings"
           :key="happening.key"
