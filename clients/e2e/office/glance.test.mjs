@@ -28,7 +28,7 @@ test('consent is seen at a glance, and the result is one page', async () => {
   await at('street', '/estates/' + estate.id)
   const votes = page.getByRole('region', { name: '办过的事' })
   await votes.getByRole('button', { name: '全部 1 件' }).click()
-  assert.match(await votes.innerText(), /通过：6 户中 4 户参与，4 户同意/)
+  assert.match(await votes.innerText(), /通过：6 户业主中 4 户参与，4 户同意/)
   await page.getByRole('region', { name: '同时在办' }).getByRole('link', { name: '楼道水管漏水' }).waitFor()
   await inspect(page, 'estate-affairs')
 
