@@ -54,7 +54,12 @@ test('a tenant sees the outage and the work of the day, the progress and whom to
 })
 
 test('a day without work has no card, at any stage', async (t) => {
-  const heads = { 邮电局宿舍: '您家小区的改造', 铁厂宿舍: '您家小区的改造', 银行宿舍: '您家小区的改造', 锅炉厂宿舍: '停止了' }
+  const heads = {
+    邮电局宿舍: '您家小区的改造',
+    铁厂宿舍: '您家小区的改造',
+    银行宿舍: '您家小区的改造',
+    锅炉厂宿舍: '停止了',
+  }
   for (const [name, head] of Object.entries(heads)) {
     const { estate, homes } = await made.stairwell(name, 0)
     const p = await phone(t, (await made.residentOf(homes[0].id, 'tenant')).openid)

@@ -45,7 +45,12 @@ const term = computed((): [string, string] => {
       <RouterLink :to="'/motions/' + motion.id">看各户</RouterLink>
     </h2>
     <div class="figure">
-      <BigFigure :value="motion.tally.participating.heads" :whole="motion.roll.heads" :unit="unitOf(motion.kind) + '已参与'" size="large" />
+      <BigFigure
+        :value="motion.tally.participating.heads"
+        :whole="motion.roll.heads"
+        :unit="unitOf(motion.kind) + '已参与'"
+        size="large"
+      />
       <p class="n">
         <b>{{ term[0] }}</b>
         <small>{{ term[1] }}</small>

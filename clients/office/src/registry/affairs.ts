@@ -42,7 +42,10 @@ export const unitOf = (kind: string): string => (kind === 'willingness' ? '户' 
 function voteRow({ id, kind, title, status, hold, roll, tally, closes_at: closesAt }: Motion): Affair {
   const state = [
     hold ? '暂缓封存' : CODES.motion_status[status],
-    roll && tally && status !== 'scheduled' && `${count(tally.participating.heads)}/${count(roll.heads)} ${unitOf(kind)}已参与`,
+    roll &&
+      tally &&
+      status !== 'scheduled' &&
+      `${count(tally.participating.heads)}/${count(roll.heads)} ${unitOf(kind)}已参与`,
     status === 'open' && fullDay(closesAt) + '截止',
   ]
   const link = '/motions/' + id + (status === 'draft' ? '/draft' : '')
