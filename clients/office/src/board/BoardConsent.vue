@@ -68,7 +68,7 @@ const partsOf = ({ agree = 0, participating = 0 }: Bar): { value: number; look?:
 <style scoped>
 .consent-bar {
   display: grid;
-  grid-template-columns: minmax(108px, max-content) minmax(0, 1fr);
+  grid-template-columns: minmax(116px, max-content) minmax(0, 1fr);
   align-items: center;
   column-gap: 14px;
 }

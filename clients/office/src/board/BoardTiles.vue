@@ -53,6 +53,7 @@ const causes = computed((): string[] => {
         <button
           v-for="group in offered"
           :key="group"
+          :class="{ rare: RARE_GROUPS.includes(group) }"
           :aria-pressed="route.query.consent === group"
           @click="toggleConsent(group)"
         >
@@ -112,11 +113,11 @@ small {
   font-size: 13px;
 }
 .consents {
-  flex: 2 1 420px;
+  flex: 1 1 360px;
 }
 .consents > div {
   display: grid;
-  grid-template-columns: repeat(auto-fit, minmax(58px, 1fr));
+  grid-template-columns: repeat(5, 1fr);
   margin: 6px -8px 0;
 }
 .consents button {
@@ -134,9 +135,17 @@ small {
 .attention small {
   display: block;
 }
+.consents .rare {
+  grid-column: span 2;
+}
+.rare small,
+.consents .rare :deep(b) {
+  display: inline;
+  font-size: 13px;
+}
 .summary > .sums {
   display: grid;
-  flex: 1 1 460px;
+  flex: 2 1 520px;
   grid-template-columns: repeat(4, auto);
   align-content: start;
   align-items: baseline;
@@ -161,7 +170,7 @@ small {
   font-weight: 700;
 }
 .attention {
-  flex: 1 1 180px;
+  flex: 1 1 190px;
 }
 .attention small span {
   display: inline-block;
