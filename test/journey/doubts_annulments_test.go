@@ -191,7 +191,6 @@ func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
 	apitest.Each(t, func(t *testing.T, h *apitest.App) {
 		e := openSmallEstate(h)
 		project := projects + "/" + e.Post(e.clerk, projects, e.renewal(fields{"estate_id": e.id})).Want(201).Text("id")
-		e.qualify(smallName)
 		counts := func(id, outcome string) {
 			t.Helper()
 			got := e.Get(e.clerk, project).Want(200)
@@ -206,6 +205,7 @@ func TestDecisionOfTheLatestWillingnessVoteCounts(t *testing.T) {
 		e.decide("agree", 12, fields{"other_matter": true})
 		counts(no, "not_passed")
 		e.Get(e.clerk, decisionPath+yes).Has(`"superseded_by":{"id":"` + no)
+		e.qualify(smallName) // only now, or the first yes would have completed the step
 		e.Post(e.clerk, project+"/steps/survey/complete", fields{}).Code(409, "gate_not_met")
 		again := e.Post(e.clerk, decisionPath+no+"/ask-again", nil).Want(201).Text("id")
 		e.Get(e.clerk, decisionPath+again+"/preflight").Has("supersedes_willingness")

@@ -146,11 +146,10 @@ func TestACommunityWaitsForTheStreetOnlyAtTheHandover(t *testing.T) {
 		r.fillSurvey(r.survey(renewedEstate, nil), renewedEstate, 1, fields{"s": "satisfied"})
 		r.wantDone(project, "survey* design* construction* acceptance evaluation*")
 
-		told := r.column("SELECT DISTINCT text FROM resident_tidings WHERE kind = 'office_project_advanced'")
-		for _, news := range []string{"立项", "“摸底和意愿”", "“方案和表决”", "“施工”", "“评估”"} {
-			if n := strings.Count(strings.Join(told, ""), news); n != 1 {
-				t.Errorf("the street is told of %s %d times: %v", news, n, told)
-			}
+		const messages = `SELECT COUNT(*) FROM resident_tidings WHERE kind = 'office_project_advanced'
+GROUP BY resident_id ORDER BY 1 DESC LIMIT 1`
+		if told := r.column(messages); fmt.Sprint(told) != "[4]" {
+			t.Errorf("the street got %v messages about four automatic steps", told)
 		}
 		const actor = `SELECT a.role FROM audit_log l JOIN staff a ON a.id = l.actor_id WHERE l.action LIKE '%advance_design'`
 		if roles := r.column(actor); fmt.Sprint(roles) != "[community]" {
@@ -199,7 +198,9 @@ func TestADepartmentCompletesNoStepAndTheHandoverCatchesUp(t *testing.T) {
 func TestAStepThatWasSentBackNeedsTheStreet(t *testing.T) {
 	eachRenewing(t, func(t *testing.T, r *renewing) {
 		_, project := r.reachWorks()
+		r.community = r.Staff(model.RoleCommunity, r.column("SELECT area_code FROM projects")[0])
 		r.setDay(r.community, project, "started")
+		r.Get(r.clerk, staffAPI+"inbox").Has("甲：“方案和表决”的条件齐备，已自动完成")
 		back := fields{"values": fields{"design": "open"}, "reason": "责任单位写错了"}
 		r.Post(r.community, project+"/corrections", back).Code(409, "record_final")
 		r.Get(r.clerk, project).Has(`"send_back"`)
@@ -248,8 +249,6 @@ func TestAPassedSchemeReachesTheLedgerWithoutOverwriting(t *testing.T) {
 		r.voteOn(scheme)
 		r.Wait(3 * time.Hour)
 		apitest.Check(t, r.Voting.SealDue(t.Context()))
-		r.passBoardDays(0)
-		r.community = r.Staff(model.RoleCommunity, apitest.Street)
 		filled := r.Get(r.clerk, project).Want(200)
 		wantAt(t, filled, float64(170_000_00), "total_fen")
 		wantAt(t, filled, "2026-12-01", "dates", "started", "planned")
@@ -294,7 +293,7 @@ func TestEveryPlaceReadsTheProjectsMoney(t *testing.T) {
 		}
 		for _, voted := range []apitest.Answer{r.Get(r.clerk, scheme), r.Get(owner, onPhone)} {
 			wantAt(t, voted.Want(200), float64(170_000_00), "estimate_fen")
-			voted.Has("总投资表决时是17万元，现在是188万元")
+			voted.Has("总投资表决时是170,000元，现在是1,880,000元")
 		}
 
 		r.edit(project, fields{"total_fen": 0})

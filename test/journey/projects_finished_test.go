@@ -71,7 +71,7 @@ func TestFinishedEarlierRefusesWrongDaysAndAProjectAtWork(t *testing.T) {
 		s.wantWay("甲园", "evaluation satisfaction")
 
 		s.file(projects+"/"+openProject("乙园"), "tender", "招标文件")
-		s.enterFinished(s.clerk, "乙园", "2025-11-20", "2025-12-01").Code(409, "project_has_history").Has("项目页面")
+		s.enterFinished(s.clerk, "乙园", "2025-11-20", "2025-12-01").Code(409, "project_has_history").Has("小区页面")
 	})
 }
 

@@ -160,10 +160,10 @@ func TestAProjectGoesThroughFiveGates(t *testing.T) {
 		s.Put(s.clerk, own+"/management", self).Want(200)
 		s.fillSurvey(s.survey(estate, nil), estate, 0, nil)
 		gate("evaluation", "satisfaction")
-		s.fillSurvey(s.survey(estate, nil), estate, 1, fields{"s": "satisfied"})
 		body := "/bodies/" + group.Text("bodies", 0, "id")
 		s.Post(s.clerk, own+body+"/end", map[string]any{"on": s.day(0), "reason": "换届"}).Want(200)
 		s.Post(s.clerk, own+body+"/end", map[string]any{"on": s.day(0), "reason": "换届"}).Code(409, "body_ended")
+		s.fillSurvey(s.survey(estate, nil), estate, 1, fields{"s": "satisfied"})
 		gate("evaluation", "management")
 		s.carry(estate, map[string]any{"kind": "ordinary", "subject": "hire_manager", "title": "选聘物业公司"})
 		if k := s.Put(s.clerk, own+"/management", map[string]any{"mode": "company", "company": "某物业", "fee_area_fen": 60,
