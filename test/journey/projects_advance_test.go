@@ -147,7 +147,7 @@ func TestACommunityWaitsForTheStreetOnlyAtTheHandover(t *testing.T) {
 		r.wantDone(project, "survey* design* construction* acceptance evaluation*")
 
 		const messages = `SELECT COUNT(*) FROM resident_tidings WHERE kind = 'office_project_advanced'
-GROUP BY resident_id ORDER BY 1 DESC LIMIT 1`
+GROUP BY staff_id ORDER BY 1 DESC LIMIT 1`
 		if told := r.column(messages); fmt.Sprint(told) != "[4]" {
 			t.Errorf("the street got %v messages about four automatic steps", told)
 		}
@@ -249,6 +249,8 @@ func TestAPassedSchemeReachesTheLedgerWithoutOverwriting(t *testing.T) {
 		r.voteOn(scheme)
 		r.Wait(3 * time.Hour)
 		apitest.Check(t, r.Voting.SealDue(t.Context()))
+		r.clerk = r.Staff(model.RoleStreet, apitest.Street)
+		r.community = r.Staff(model.RoleCommunity, apitest.Street)
 		filled := r.Get(r.clerk, project).Want(200)
 		wantAt(t, filled, float64(170_000_00), "total_fen")
 		wantAt(t, filled, "2026-12-01", "dates", "started", "planned")

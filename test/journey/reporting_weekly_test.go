@@ -302,6 +302,9 @@ func TestARecordThatWasTakenBackDoesNotHideTheEstatesOwnPoll(t *testing.T) {
 		for estate, kind := range map[string]string{"甲里": "willingness", "乙里": "scheme"} {
 			r.sealWith(r.put(estate, nil), "agree", "agree", "agree", "agree")
 			r.takeBack(r.record(estate, kind, fields{"ended_on": r.day(0)}).Text("id"))
+			for _, opened := range r.column("SELECT id FROM projects") { // by the scheme's record
+				r.Post(r.clerk, projects+"/"+opened+"/withdraw", fields{"reason": "登记有误"}).Want(204)
+			}
 			r.wantAgreement(r.estates[estate], "vote passed 同意 4/6 户")
 			r.wantWay(estate, "willingness post_result")
 			wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), estate+"社区6意愿意愿征询4/6户通过")

@@ -67,7 +67,7 @@ func (y *ordinaryYear) wantPaper(path string, phrases ...string) {
 }
 
 func (y *ordinaryYear) wantNextStepsAndMeters() {
-	y.wantWay("2号院", "evaluation satisfaction")
+	y.wantWay("2号院", "evaluation acceptance_report")
 	y.wantWay("3号院", "evaluation satisfaction")
 	y.wantWay("5号院", "evaluation management")
 	done := y.Get(y.clerk, staffAPI+"estates/"+y.estates["1号院"]+"/way").Want(200)
