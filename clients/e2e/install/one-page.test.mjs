@@ -59,13 +59,14 @@ async function moveIn() {
   )
   const body = new FormData()
   body.append('file', new Blob([['小区,社区,楼栋,单元,房号,面积,产权人,建成年份', ...rows].join('\n')]), '名册.csv')
+  const admin = await logInAs('admin')
+  const area = STREET + '001'
+  await admin('POST', '/areas', { name: '城东社区', code: area })
   const street = await logInAs('street')
   const headers = { Authorization: 'Bearer ' + street.token }
   const answer = await fetch(base + '/api/v1/staff/roster-imports', { method: 'POST', headers, body })
   const [{ id }] = (await answer.json()).estates
-  const [{ area_code: area }] = (await street('GET', '/estates')).items
   const first = PASSWORD + '-first'
-  const admin = await logInAs('admin')
   await admin('POST', '/accounts', { name: '测试', username: 'clerk', password: first, role: 'community', area })
   const clerk = await logInAs('clerk', first)
   await clerk('PUT', '/password', { old_password: first, new_password: PASSWORD })
@@ -89,16 +90,14 @@ async function comeToEstate(username = 'clerk') {
   await page.keyboard.press('Enter')
 }
 
-/** Checks that the page shows a stage and its next step within the window, and notes whether it waits for the street. */
+/** Checks the page's stage and next step, and notes its height and whether it waits for the street. */
 async function expectStep(stage, code) {
   await page.locator(`[data-step=${code}]`).waitFor()
-  await seen.settled()
   assert.match(await page.locator('[aria-current=step]').innerText(), new RegExp(stage))
   await inspect(page, 'one-page-' + code)
   const height = await page.evaluate(() => globalThis.document.documentElement.scrollHeight)
-  assert.ok(height <= WINDOW.height, `${code} is ${height} px high`)
   assert.ok((await strip.boundingBox()).height < 70, `the strip of ${code}`)
-  stepsSeen.push({ code, waits: (await strip.innerText()).includes('等待街道') })
+  stepsSeen.push({ code, height, waits: (await strip.innerText()).includes('等待街道') })
 }
 
 /** Presses the green button, and fills the fields of its dialog or its cell. */
@@ -124,7 +123,7 @@ async function pass(id, whileRunning) {
     await clerk('PUT', ballot, { channel: 'paper', choice: 'agree', signed_on: clock.day() })
     if (check === 'double') await street('POST', ballot + '/confirm', {})
   }
-  await clerk('POST', `/motions/${id}/close`, { reason: '全部收回' })
+  await street('POST', `/motions/${id}/close`, { reason: '全部收回' })
   const result = { kind: 'publicity', subject: 'result', about: { type: 'motion', id }, audience: estate }
   const notice = await clerk('POST', '/notices', {
     ...result,
@@ -208,6 +207,7 @@ test('the community takes an estate to its handover on one page, and waits for t
   await expectStep('评估', 'satisfaction')
   const street = await logInAs('street')
   const [{ step, total_fen: total }] = (await street('GET', '/projects')).items
+  assert.deepEqual(stepsSeen.filter(({ height }) => height > WINDOW.height), [])
   assert.deepEqual([step, total], ['evaluation', 384_000_00])
   assert.deepEqual(
     [...visited].filter((path) => !['', '/', '/estates/' + estate.id].includes(path)),
