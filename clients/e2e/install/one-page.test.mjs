@@ -207,7 +207,10 @@ test('the community takes an estate to its handover on one page, and waits for t
   await expectStep('评估', 'satisfaction')
   const street = await logInAs('street')
   const [{ step, total_fen: total }] = (await street('GET', '/projects')).items
-  assert.deepEqual(stepsSeen.filter(({ height }) => height > WINDOW.height), [])
+  assert.deepEqual(
+    stepsSeen.filter(({ height }) => height > WINDOW.height),
+    [],
+  )
   assert.deepEqual([step, total], ['evaluation', 384_000_00])
   assert.deepEqual(
     [...visited].filter((path) => !['', '/', '/estates/' + estate.id].includes(path)),

@@ -57,7 +57,7 @@ test('a mistyped year outlasts a reload, and is corrected in the card 工程', a
   await inspect(page, 'finished-correct')
   await send('保存')
   await page.getByText('2025 年度').waitFor()
-  await page.getByRole('button', { name: '工程进度：未填' }).waitFor()
+  await page.getByRole('button', { name: /工程进度：\s*填写/ }).waitFor()
   assert.equal(await page.getByText(/验收未通过|0\.00%/).count(), 0)
   await inspect(page, 'finished-project')
 

@@ -239,7 +239,7 @@ test('the handover is added to an acceptance, which keeps its dates', async () =
   const acceptance = { on: dates.accepted.actual, result: 'qualified', reported_on }
   await call(token, 'PUT', `/projects/${id}/acceptance`, acceptance)
   const { page, dialog, send } = await at('street', '/projects/' + id)
-  await page.getByRole('button', { name: '实际移交：未填' }).click()
+  await page.getByRole('button', { name: /实际移交：\s*填写/ }).click()
   await fill(dialog, { 移交街道日期: dates.handed_over.actual, 接收人: '测试接收人' })
   await send('保存')
   const stored = await get('/projects/' + id)

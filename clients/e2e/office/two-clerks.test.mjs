@@ -100,7 +100,7 @@ test('a cell keeps its typing when a colleague was first, and offers both values
   await works.locator('.theirs', { hasText: '60%' }).waitFor()
   await inspect(page, 'two-clerks-cell')
   await click('保存')
-  await works.getByRole('button', { name: '监理单位：正平监理公司' }).waitFor()
+  await works.getByRole('button', { name: /监理单位：\s*正平监理公司/ }).waitFor()
 
   await type('计划完工', dayAhead(30))
   await type('付款进度', '30') // which saves the cell before it
@@ -108,7 +108,7 @@ test('a cell keeps its typing when a colleague was first, and offers both values
   await page.keyboard.press('Enter')
   await click('用我填的')
   await click('保存')
-  await works.getByRole('button', { name: '付款进度：30%' }).waitFor()
+  await works.getByRole('button', { name: /付款进度：\s*30%/ }).waitFor()
   await type('施工单位', '不保存')
   await page.keyboard.press('Escape')
   const { supervisor, contractor, works_done_bp: progress, paid_bp: paid, dates } = await call(token, 'GET', path)

@@ -122,14 +122,8 @@ onAskedForm(Object.keys(ASKED_CELLS), (code) => {
                   placeholder="现场电话（向居民公开）"
                 />
               </template>
-              <button
-                v-else
-                type="button"
-                :disabled="!cell.mayChange"
-                :aria-label="`${cell.label}：${cell.text || '未填'}`"
-                :title="cell.text"
-                @click="open(cell)"
-              >
+              <button v-else type="button" :disabled="!cell.mayChange" :title="cell.text" @click="open(cell)">
+                <span class="spoken">{{ cell.label }}：</span>
                 <span v-if="cell.text" class="value cut">{{ cell.text }}</span>
                 <span v-else :class="cell.mayChange ? 'link' : 'soft'">{{ cell.mayChange ? '填写' : '未填' }}</span>
                 <BarLine v-if="cell.share !== undefined" size="thin" :whole="10000" :parts="[{ value: cell.share }]" />
@@ -155,6 +149,7 @@ onAskedForm(Object.keys(ASKED_CELLS), (code) => {
 
 <style scoped>
 form {
+  position: relative;
   margin: 6px 0 4px;
   overflow-x: auto;
 }
@@ -210,6 +205,10 @@ td[rowspan='2'] > button {
 }
 td > button:enabled:hover {
   background: var(--brand-soft);
+}
+.spoken {
+  position: absolute;
+  font-size: 0;
 }
 .number .value {
   font-size: 24px;

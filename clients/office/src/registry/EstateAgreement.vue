@@ -26,19 +26,19 @@ const heads = computed(() => {
       <span :class="{ amber: agreement.outcome !== 'passed' }">{{ agreement.headline }}</span>
     </h2>
     <p v-if="agreement.source === 'buildings'">
-      <b>{{ agreement.buildings_passed ?? 0 }}</b>/{{ agreement.buildings ?? 0 }} 栋通过
-      <small class="soft">各栋分别表决，票数不合并。每一栋都通过才算通过。</small>
+      <b>{{ agreement.buildings_passed ?? 0 }}</b>/{{ agreement.buildings ?? 0 }} 栋通过。
+      <span class="soft">各栋分别表决，票数不合并。每一栋都通过才算通过。</span>
     </p>
     <p v-else-if="heads">
-      <b>{{ count(heads.agree) }}</b>/{{ count(heads.roll) }} {{ unitOf(agreement.matter) }}同意
-      <small class="soft">
+      <b>{{ count(heads.agree) }}</b>/{{ count(heads.roll) }} {{ unitOf(agreement.matter) }}同意。
+      <span class="soft">
         {{ count(heads.roll) }} 户中 {{ count(heads.part) }} 户参与（{{ rateWords(agreement.participating_bp) }}），其中
         {{ rateWords(agreement.agree_bp) }} 同意。
         <template v-if="agreement.participating_area_bp !== undefined">
           按面积：全部面积中 {{ rateWords(agreement.participating_area_bp) }} 参与，其中
           {{ rateWords(agreement.agree_area_bp) }} 同意。
         </template>
-      </small>
+      </span>
     </p>
     <p v-else class="soft">不能作为居民同意的依据。</p>
     <RouterLink v-if="link" :to="link">{{ agreement.source === 'survey' ? '看问卷' : '看结果' }}</RouterLink>

@@ -172,7 +172,7 @@ const NEW_THINGS = {
         </p>
         <WorksCard v-if="project" :key="project.id" :project="project" :stands-alone="project.id !== page.way.project_id" />
         <div class="tiles">
-          <RunningVote v-if="vote && !e.retired_at" :motion="vote" />
+          <RunningVote v-if="vote && !e.retired_at" class="running" :motion="vote" />
           <EstateResidents v-if="showsResidents" :estate="e" :residents="page.residents" />
           <EstateMoney :page="page" />
           <EstateAffairs :page="page" />
@@ -197,6 +197,7 @@ const NEW_THINGS = {
 .tiles:empty { display: none; }
 .tiles > :deep(.card) { flex: 1 1 300px; min-width: 0; margin: 0; padding: 12px 20px; }
 .tiles > .card.estate-money { flex: 2 1 500px; }
+.tiles > .card.running, .tiles > .running ~ .card.estate-money { flex: 1 1 400px; }
 .changes { margin-bottom: 16px; }
 .told a { text-decoration: underline; }
 </style>
