@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, ref } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { useRoute } from 'vue-router'
 import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
@@ -18,17 +18,30 @@ import VoucherChecks from './VoucherChecks.vue'
 
 // The unfolded part of an estate's card 资金: waiting checks, collections, pledges and entries, with their forms.
 const { id } = defineProps<{ id: string }>()
+const emit = defineEmits<{ loaded: [] }>()
 const purpose = { type: 'estate', id } as const
 const query = { purpose_type: purpose.type, purpose_id: id }
 const { data: ledger, failed, refresh, page } = useLedger(query)
 const pledges = useQuery(() =>
   want(allPages.GET('/api/v1/staff/pledges', { params: { query: { ...query, without_collections: true } } })),
 )
-const sums = computed(() => ledger.value?.overview)
 const published = computed(() => ledger.value?.collections?.filter((c) => c.status !== 'draft') ?? [])
 const running = computed(() => published.value.filter((c) => c.status === 'open').map((c) => c.title))
+const totals = computed((): string => {
+  const sums = ledger.value?.overview
+  if (!sums) return ''
+  return [
+    !published.value.length && `认缴 ${yuan(sums.pledged_fen)} 元`,
+    `各方共到账 ${yuan(sums.in_fen)} 元，退还 ${yuan(sums.refunded_fen)} 元，支出 ${yuan(sums.out_fen)} 元`,
+    `结余 ${yuan(sums.in_fen - sums.refunded_fen - sums.out_fen)} 元`,
+    sums.in_kind_fen && `另有捐物、投工投劳折价 ${yuan(sums.in_kind_fen)} 元，不计入到账和结余`,
+  ]
+    .filter(Boolean)
+    .join('，')
+})
 const checks = ref<InstanceType<typeof VoucherChecks>>()
 const forms = ref<InstanceType<typeof MoneyForms>>()
+watch(forms, () => emit('loaded'), { once: true, flush: 'post' })
 const payAccount = ref<InstanceType<typeof PayAccount>>()
 const named = computed(() => payAccount.value?.named)
 const changed = () => Promise.all([refresh(), pledges.refresh(), checks.value?.refresh()])
@@ -40,12 +53,7 @@ onAskedForm(['new_collection'], () => (schemeId.value = String(route.query.schem
 
 <template>
   <ActionNote :refused="failed ?? pledges.failed.value" />
-  <p v-if="sums">
-    <template v-if="!published.length">认缴 {{ yuan(sums.pledged_fen) }} 元，</template>
-    各方共到账 {{ yuan(sums.in_fen) }} 元，退还 {{ yuan(sums.refunded_fen) }} 元，支出 {{ yuan(sums.out_fen) }} 元，
-    <b>结余 {{ yuan(sums.in_fen - sums.refunded_fen - sums.out_fen) }} 元</b>
-    <template v-if="sums.in_kind_fen">（另有捐物、投工投劳折价 {{ yuan(sums.in_kind_fen) }} 元，不计入）</template>
-  </p>
+  <p>{{ totals }}</p>
   <p v-if="named?.account" class="soft">
     交到 {{ named.account.holder }}，{{ named.account.bank }}，{{ named.account.number }}
     <template v-if="named.due_on">（{{ fullDay(named.due_on) }}前）</template>

@@ -46,10 +46,8 @@ const waiting = computed((): string[] => {
 
 const view = ref<'entries' | 'balances'>()
 const card = ref<HTMLElement>()
-onAskedForm(['entries', 'balances'], (code) => {
-  view.value = code as typeof view.value
-  setTimeout(() => card.value?.scrollIntoView({ block: 'nearest' })) // once it is drawn
-})
+const scrollToCard = () => card.value?.scrollIntoView({ block: 'nearest' })
+onAskedForm(['entries', 'balances'], (code) => (view.value = code as typeof view.value))
 
 // The ledger opens these forms itself, and takes their names out of the address.
 const LEDGER_FORMS = [...MONEY_FORMS, 'new_collection', 'name_account', 'check_account']
@@ -108,8 +106,8 @@ watch(
       <ResidentsMoney v-if="hasMoney" :page="page" />
       <p v-else-if="counts.pledges" class="soft">{{ counts.pledges }} 笔认缴，尚未到账。</p>
     </div>
-    <BalanceTable v-if="view === 'balances'" :purpose="purpose" />
-    <EstateLedger v-else-if="view" :id="id" />
+    <BalanceTable v-if="view === 'balances'" :purpose="purpose" @vue:mounted="scrollToCard" />
+    <EstateLedger v-else-if="view" :id="id" @loaded="scrollToCard" />
     <p v-else-if="waiting.length">
       <button class="link amber" @click="view = 'entries'">
         {{ waiting.join('，') }}<LineIcon name="chevron-right" />
@@ -134,6 +132,9 @@ header,
 }
 header {
   align-items: baseline;
+}
+.card > header > h2 + * {
+  margin-top: 0;
 }
 header > h2 {
   margin-right: auto;
