@@ -2013,6 +2013,7 @@ CREATE TABLE project_steps (
   done_at DATETIME(3) NOT NULL,
   pass_reason VARCHAR(500) NOT NULL,
   lacked TEXT NOT NULL,
+  is_automatic BOOLEAN NOT NULL DEFAULT FALSE,
   PRIMARY KEY (project_id, step)
 );
 CREATE INDEX project_steps_by_step ON project_steps (step, project_id);
@@ -2073,7 +2074,9 @@ CREATE TABLE projects (
   origin VARCHAR(16) NOT NULL DEFAULT '',
   zone VARCHAR(100) NOT NULL DEFAULT '',
   number_slot VARCHAR(26) NOT NULL DEFAULT '',
-  paid_given BOOLEAN NOT NULL DEFAULT FALSE
+  paid_given BOOLEAN NOT NULL DEFAULT FALSE,
+  sent_back TEXT NULL,
+  copied_schemes TEXT NULL
 );
 CREATE INDEX projects_area ON projects (area_code, batch_year, number);
 CREATE UNIQUE INDEX projects_in_batch ON projects (estate_id, batch_year, stop_id);

@@ -13,7 +13,7 @@ const at = deskOf('street', 'community', 'admin')
 
 test('money that one person enters is booked by another', async () => {
   const community = await at('community', '/funds')
-  await community.page.getByLabel('给其他小区登记收支').selectOption('临江花园改造')
+  await community.page.getByRole('link', { name: '临江花园改造' }).click()
   await chooseForMoney(community.page, '登记收支', '登记认缴')
   await community.dialog.getByLabel('门牌', { exact: true }).fill('1栋1单元202')
   await community.dialog.getByLabel('金额').fill('2,000')
@@ -123,9 +123,8 @@ test('a new variant of a lift shows what each home pays before it is kept', asyn
 })
 
 test('into which account households pay, one person says and another confirms', async () => {
-  const { page, dialog, send } = await at('street', '/estates')
-  await page.getByRole('link', { name: '临江花园', exact: true }).click()
-  await choose(page, '新建', '收支')
+  const { page, dialog, send } = await at('street', '/funds')
+  await page.getByRole('link', { name: '临江花园改造' }).click()
   await chooseForMoney(page, '更多', '收款账户')
   await dialog.getByLabel('户名').fill('1栋1单元共管户')
   await dialog.getByLabel('开户行').fill('某某银行金沙支行')

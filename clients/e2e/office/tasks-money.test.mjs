@@ -25,7 +25,11 @@ async function book(reference) {
 }
 
 test('a pledge from the maintenance fund goes from an unrecorded balance to booked money', async () => {
-  const { page, dialog, click, send } = await at('street', ledger)
+  const { page, dialog, click, send } = await at('street', '/funds')
+  await page.getByRole('columnheader', { name: '结余' }).waitFor()
+  assert.equal(await page.getByRole('link', { name: estate.name }).count(), 0)
+  await inspect(page, 'funds')
+  await page.getByLabel('给其他小区登记收支').selectOption(estate.name + '改造')
   await chooseForMoney(page, '登记收支', '登记认缴')
   await dialog.getByLabel('门牌', { exact: true }).fill('1栋1单元101')
   await fill(dialog, { 金额: '3000', 出资方式: '维修资金' })
