@@ -81,8 +81,8 @@ const periodFromNow = () => ({
 
 /** Opens the estate's page, and logs in by keyboard. */
 async function comeToEstate(username = 'clerk') {
-  await page.goto(`${base}/office/`)
-  await page.evaluate(() => [globalThis.localStorage, globalThis.sessionStorage].map((stored) => stored.clear()))
+  const forget = () => [globalThis.localStorage, globalThis.sessionStorage].map((stored) => stored.clear())
+  if (page.url() !== 'about:blank') await page.evaluate(forget)
   await page.goto('about:blank')
   await page.goto(`${base}/office/#/estates/${estate.id}`)
   await page.getByLabel('用户名').fill(username)
@@ -213,7 +213,7 @@ test('the community takes an estate to its handover on one page, and waits for t
   )
   assert.deepEqual([step, total], ['evaluation', 384_000_00])
   assert.deepEqual(
-    [...visited].filter((path) => !['', '/', '/estates/' + estate.id].includes(path)),
+    [...visited].filter((path) => !['', '/estates/' + estate.id].includes(path)),
     [],
   )
   assert.deepEqual(
