@@ -8,24 +8,82 @@ import (
 
 	"gorm.io/gorm"
 
+	"gongdi/internal/store"
 	"gongdi/model"
+	"gongdi/model/quantity"
 	"gongdi/model/rule/project"
+	"gongdi/service/schemes"
 )
 
 // findAdoptable returns the project that a request to open the entry e means, if another act has already opened it. That
-// is the estate's automatic project, if it is of the same batch or its works have not begun. It returns nil otherwise.
+// is the estate's automatic project, if isAdoptable says so. It returns nil otherwise.
 func (s *Service) findAdoptable(tx *gorm.DB, caller model.Caller, e *Entry) (*View, error) {
 	views, err := s.readProjects(tx, "p.estate_id = ? AND p.origin = ? AND p.stopped_on = ''", e.EstateID,
 		model.ProjectAutomatic)
 	if err != nil || len(views) == 0 || !caller.Covers(views[0].AreaCode) {
 		return nil, err
 	}
-	v := &views[0]
-	hasBegun := v.IsCompleted(project.Design) || v.FindCourse().StartedOn() != ""
-	if hasBegun && v.BatchYear != e.BatchYear {
+	if !views[0].isAdoptable(e.BatchYear) {
 		return nil, nil
 	}
-	return s.lockView(tx, v.ID)
+	return s.lockView(tx, views[0].ID)
+}
+
+// isAdoptable reports whether v is an automatic project that an entry of the given batch means: it is of that batch, or
+// of an earlier one and its works have not begun. An entry of an earlier batch records other, past works.
+func (v *View) isAdoptable(year int) bool {
+	hasBegun := v.IsCompleted(project.Design) || v.FindCourse().StartedOn() != ""
+	isPostponed := year > v.BatchYear && !hasBegun
+	return v.Origin == model.ProjectAutomatic && v.StoppedOn == "" && (year == v.BatchYear || isPostponed)
+}
+
+// adoptAutomatic matches each imported row that has no stored project to its estate's automatic one, unless another row
+// has that, or the row's number belongs to another estate.
+func (l *loader) adoptAutomatic() {
+	taken := map[*View]bool{}
+	for _, r := range l.rows {
+		taken[r.old] = true
+	}
+	for _, r := range l.rows {
+		if r.old != nil || r.fault != nil || len(l.known[r.number]) > 0 {
+			continue
+		}
+		year := cmp.Or(readBatchYear(r.cells[yearColumn]), r.titleYear)
+		for _, v := range l.ofEstate[r.place.ID] {
+			if !taken[v] && v.isAdoptable(cmp.Or(year, v.BatchYear)) {
+				r.old = v
+				taken[v] = true
+			}
+		}
+	}
+}
+
+// dropCopiedMoney empties the money of e, the new entry of the automatic project held, if that is still its schemes'
+// and the project now joins a zone (片区) with a shared budget. The same money would otherwise count twice.
+func dropCopiedMoney(tx *gorm.DB, held *View, e *Entry) error {
+	if held.Origin != model.ProjectAutomatic || e.Zone == held.Zone || e.ownBudget().isEmpty() {
+		return nil
+	}
+	copied, err := schemes.ReadVersions(tx, held.CopiedSchemes)
+	if err != nil || !e.ownBudget().hasMoneyOf(sumSchemes(copied).budget) {
+		return err
+	}
+	e.EstateID = held.EstateID
+	isShared, err := sharesMoney(tx, e)
+	if isShared {
+		e.Total = 0
+		e.Money = map[model.InvestedSource]quantity.Fen{}
+	}
+	return err
+}
+
+// markImported turns an automatic project into the record of past works, which has no steps.
+func markImported(tx *gorm.DB, id string) error {
+	err := store.Exec(tx, "delete the steps of project "+id, "DELETE FROM project_steps WHERE project_id = ?", id)
+	if err != nil {
+		return err
+	}
+	return updateColumns(tx, &model.Project{ID: id, Origin: model.ProjectImported}, "origin")
 }
 
 // adopt enters what a request to open a project gives into the automatic project v, which then counts as entered.

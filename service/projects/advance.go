@@ -84,15 +84,15 @@ func (s *Service) openIfDue(ctx context.Context, tx *gorm.DB, caller model.Calle
 
 // advance copies passed schemes into a project's ledger entry, and completes the steps that are due.
 func (s *Service) advance(ctx context.Context, tx *gorm.DB, caller model.Caller, id string) error {
-	return s.advanceThrough(ctx, tx, caller, id, project.Steps)
-}
-
-// advanceThrough is like advance, but completes no step except the given ones.
-func (s *Service) advanceThrough(ctx context.Context, tx *gorm.DB, caller model.Caller, id string,
-	steps []project.Step) error {
 	if !isOffice(caller) && caller != identity.Console {
 		return nil
 	}
+	return s.advanceThrough(ctx, tx, caller, id, project.Steps)
+}
+
+// advanceThrough is like advance for any caller, but completes no step except the given ones.
+func (s *Service) advanceThrough(ctx context.Context, tx *gorm.DB, caller model.Caller, id string,
+	steps []project.Step) error {
 	v, err := s.lockView(tx, id)
 	if errors.Is(err, ErrStopped) {
 		return nil
@@ -100,7 +100,7 @@ func (s *Service) advanceThrough(ctx context.Context, tx *gorm.DB, caller model.
 	if err != nil || v.CurrentStep() == "" {
 		return err
 	}
-	if v, err = s.followSchemes(ctx, tx, caller, v); err != nil || !isOffice(caller) {
+	if v, err = s.followSchemes(ctx, tx, caller, v); err != nil || caller == identity.Console {
 		return ignoreBrokenResult(err)
 	}
 	done, err := s.completeDue(ctx, tx, caller, v, steps)

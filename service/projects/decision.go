@@ -10,8 +10,13 @@ import (
 	"gongdi/service/support/endings"
 )
 
-const projectsPastStep = `SELECT p.id, p.name FROM projects p JOIN project_steps s ON s.project_id = p.id
-WHERE p.estate_id = ? AND s.step = ? AND s.done_at >= ? ORDER BY p.id`
+// projectsPastStep selects the projects that completed a step since some time. Works that a department has recorded as
+// started complete no step, so they count for the design until it is completed.
+const projectsPastStep = `SELECT p.id, p.name FROM projects p
+LEFT JOIN project_steps s ON s.project_id = p.id AND s.step = @step WHERE p.estate_id = @estate
+AND (s.done_at >= @since OR s.step IS NULL AND @step = 'design' AND p.stopped_on = '' AND p.origin <> 'imported'
+AND EXISTS (SELECT 1 FROM project_dates d WHERE d.project_id = p.id AND d.milestone = 'started' AND d.actual <> ''))
+ORDER BY p.id`
 
 // ReviewDecision adds review tasks for the street office when an estate-wide vote is no longer in force, as after an
 // annulment. For a vote on property management, it adds one task. For a willingness poll or a vote on the renewal
@@ -36,7 +41,8 @@ func ReviewDecision(r *endings.Run, m *model.Motion) error {
 // after the time since. The task is to decide whether to continue the project, vote again or terminate it.
 func reviewSteps(r *endings.Run, step project.Step, since *time.Time) error {
 	var rows []struct{ ID, Name string }
-	if err := r.Tx.Raw(projectsPastStep, r.EstateID, step, since).Scan(&rows).Error; err != nil {
+	args := map[string]any{"estate": r.EstateID, "step": step, "since": since}
+	if err := r.Tx.Raw(projectsPastStep, args).Scan(&rows).Error; err != nil {
 		return fmt.Errorf("find the projects that rest on %s: %w", r.SubjectID, err)
 	}
 	for _, p := range rows {

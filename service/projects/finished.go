@@ -58,7 +58,8 @@ func (s *Service) RecordFinished(ctx context.Context, caller model.Caller, estat
 	if err != nil {
 		return nil, err
 	}
-	if v.BatchYear != year && v.isBatchedByAcceptance() {
+	isCorrected := v.BatchYear != year && v.isBatchedByAcceptance()
+	if isCorrected || v.Origin == model.ProjectAutomatic {
 		v.Dates[model.Accepted] = MilestoneChange{Actual: &acceptedOn}.dateOf(v.Dates[model.Accepted])
 		v.Dates[model.HandedOver] = MilestoneChange{Actual: &handedOverOn}.dateOf(v.Dates[model.HandedOver])
 		return s.moveToBatch(ctx, caller, v, year)
@@ -78,14 +79,21 @@ func (v *View) isBatchedByAcceptance() bool {
 }
 
 // moveToBatch moves a renewal project to the batch (批次) of another year. It gives the project a new number in that
-// year, and updates the year in the project's name.
+// year, and updates the year in the project's name. An automatic project becomes an imported one.
 func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View, year int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (_ *View, err error) {
 		e := v.Entry
 		e.BatchYear = year
 		e.Name = strings.Replace(v.Name, fmt.Sprint(v.BatchYear, nameEnding), fmt.Sprint(year, nameEnding), 1)
-		if e.Number, err = s.nextNumber(tx, v.AreaCode, year); err != nil {
-			return nil, err
+		if year != v.BatchYear {
+			if e.Number, err = s.nextNumber(tx, v.AreaCode, year); err != nil {
+				return nil, err
+			}
+		}
+		if v.Origin == model.ProjectAutomatic {
+			if err := markImported(tx, v.ID); err != nil {
+				return nil, err
+			}
 		}
 		if err := s.replaceProject(ctx, tx, caller, &v.Project, &e, "change"); err != nil {
 			return nil, err

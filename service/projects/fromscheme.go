@@ -45,8 +45,16 @@ var (
 // entered both works and money, and ErrNoApproved if there is nothing to copy.
 func (s *Service) FillLedger(ctx context.Context, caller model.Caller, p *model.Project) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (*View, error) {
-		if _, err := s.lockProject(tx, p.ID); err != nil {
+		held, err := s.lockView(tx, p.ID)
+		if err != nil {
 			return nil, err
+		}
+		if !held.hasWorksOrMoney() {
+			e := copyEntry(&held.Entry)
+			e.CopiedSchemes = nil // The entry is filled also if staff have emptied it, or its works are over.
+			if _, err := s.storeCopy(ctx, tx, caller, held, &e); err != nil {
+				return nil, err
+			}
 		}
 		v, err := s.advanceAndRead(ctx, tx, caller, p.ID)
 		if err != nil {
@@ -144,18 +152,21 @@ func (plan schemePlan) copyInto(e *Entry, former schemePlan, isShared bool) {
 }
 
 // copySchemes copies the approved schemes (改造方案) of the estate, its buildings and its stairwells into a project entry,
-// and reports whether it has changed the entry. Each version is copied once, unless the entry was emptied. No money is
-// copied if the project shares the budget of a zone (片区).
+// and reports whether it has changed the entry. Each version is copied once, and only to the project that it is for. No
+// money is copied if the project shares the budget of a zone (片区).
 func (s *Service) copySchemes(ctx context.Context, tx *gorm.DB, e *Entry) (bool, error) {
 	approved, err := schemes.ApprovedIn(ctx, tx, s.Key, e.EstateID)
 	if err != nil || len(approved) == 0 {
+		return false, err
+	}
+	if approved, err = s.dropOthersSchemes(tx, e, approved); err != nil {
 		return false, err
 	}
 	refs := slicex.Map(approved, func(v schemes.Version) model.OptionRef {
 		return model.OptionRef{Type: model.RefScheme, ID: v.Scheme.ID, Version: v.As.Version}
 	})
 	hasNew := slices.ContainsFunc(refs, func(ref model.OptionRef) bool { return !slices.Contains(e.CopiedSchemes, ref) })
-	if !hasNew && e.hasWorksOrMoney() {
+	if !hasNew {
 		return false, nil
 	}
 	former, err := schemes.ReadVersions(tx, e.CopiedSchemes)
@@ -168,7 +179,23 @@ func (s *Service) copySchemes(ctx context.Context, tx *gorm.DB, e *Entry) (bool,
 	}
 	sumSchemes(approved).copyInto(e, sumSchemes(former), isShared)
 	e.CopiedSchemes = refs
-	return hasNew || e.hasWorksOrMoney(), nil
+	return true, nil
+}
+
+// dropOthersSchemes removes the versions that belong to another of the estate's projects that is not stopped: one that
+// has copied them, or whose works ended after they were written.
+func (s *Service) dropOthersSchemes(tx *gorm.DB, e *Entry, approved []schemes.Version) ([]schemes.Version, error) {
+	others, err := s.readProjects(tx, "p.estate_id = ? AND p.id <> ? AND p.stopped_on = ''", e.EstateID, e.ID)
+	return slices.DeleteFunc(approved, func(v schemes.Version) bool {
+		return slices.ContainsFunc(others, func(other View) bool {
+			course := other.FindCourse()
+			endedOn := quantity.Earliest(course.Finished, course.Accepted)
+			hasCopied := slices.ContainsFunc(other.CopiedSchemes, func(ref model.OptionRef) bool {
+				return ref.ID == v.Scheme.ID && ref.Version == v.As.Version
+			})
+			return hasCopied || endedOn > quantity.DateOf(v.As.CreatedAt)
+		})
+	}), err
 }
 
 // followSchemes stores what copySchemes changes in a locked project, and returns the project afterwards. Works that
@@ -180,18 +207,23 @@ func (s *Service) followSchemes(ctx context.Context, tx *gorm.DB, caller model.C
 	if isOver && isSettled {
 		return held, nil
 	}
-	e := copyEntry(&held.Entry)
-	if isChanged, err := s.copySchemes(ctx, tx, &e); err != nil || !isChanged {
+	return s.storeCopy(ctx, tx, caller, held, new(copyEntry(&held.Entry)))
+}
+
+// storeCopy copies the schemes into e, a copy of the locked project held, and stores it if that has changed it.
+func (s *Service) storeCopy(ctx context.Context, tx *gorm.DB, caller model.Caller, held *View,
+	e *Entry) (*View, error) {
+	if isChanged, err := s.copySchemes(ctx, tx, e); err != nil || !isChanged {
 		return held, err
 	}
-	if sameEntry(&e, &held.Entry) {
+	if sameEntry(e, &held.Entry) {
 		return held, updateColumns(tx, &e.Project, "copied_schemes")
 	}
 	e.UpdatedAt = s.Now()
 	if err := updateColumns(tx, &e.Project, "copied_schemes", "total", "updated_at"); err != nil {
 		return nil, err
 	}
-	if err := saveParts(tx, &e); err != nil {
+	if err := saveParts(tx, e); err != nil {
 		return nil, err
 	}
 	if err := s.recordChange(tx, held, &e.Project, e.Works); err != nil {

@@ -41,6 +41,7 @@ func (l *loader) identifyRows() {
 		}
 		seen[r.place.ID+key] = true
 	}
+	l.adoptAutomatic()
 }
 
 // readNumber returns the project number of an imported ledger row. A number typed with full-width digits or spaces is

@@ -192,6 +192,9 @@ func (s *Service) replaceProject(ctx context.Context, tx *gorm.DB, caller model.
 	if err != nil {
 		return err
 	}
+	if err := dropCopiedMoney(tx, held, e); err != nil {
+		return err
+	}
 	row := e.Project
 	row.ID, row.EstateID, row.AreaCode, row.CreatedBy, row.CreatedAt, row.UpdatedAt = held.ID, held.EstateID,
 		held.AreaCode, held.CreatedBy, held.CreatedAt, s.Now()
@@ -264,6 +267,9 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 		if err := refuseHistory(tx, p.ID); err != nil {
 			return err
+		}
+		if len(held.SentBack) > 0 && caller.Role == model.RoleCommunity { // A new project would complete the step anew.
+			return ErrHasHistory.WithDetail("街道退回了这个项目的步骤，须由街道撤回")
 		}
 		if err := saveParts(tx, &Entry{Project: *held}); err != nil {
 			return err
