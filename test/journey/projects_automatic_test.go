@@ -40,7 +40,7 @@ func TestASchemesMoneyCountsOnce(t *testing.T) {
 
 		wantAt(t, r.edit(project, fields{"works": []any{}, "total_fen": 0, "money_fen": fields{}}), 0, "total_fen")
 		wantAt(t, r.Post(r.clerk, project+"/fill-ledger", nil).Want(200), float64(170_000_00), "total_fen")
-		wantAt(t, r.edit(project, fields{"zone": "东片", "shared": fields{"total_fen": 900_000_00}}), 0, "total_fen")
+		wantAt(t, r.edit(project, fields{"zone": "东片", "zone_budget": fields{"total_fen": 900_000_00}}), 0, "total_fen")
 	})
 }
 
@@ -68,9 +68,7 @@ func TestWorksThatADepartmentRecordedAreReviewedAfterAnAnnulment(t *testing.T) {
 		scheme, project := r.reachWorks()
 		r.nameDepartments(project, "housing").Want(200)
 		r.setDay(r.Department("housing", apitest.Street), project, "started")
-		vote := staffAPI + "motions/" + r.Get(r.clerk, scheme).Want(200).Text("motion_id")
-		annulment := r.Post(r.clerk, vote+"/annul", fields{"by": "court", "document": "民初2号", "on": r.day(0), "reason": "判决"})
-		annulment.Has("请决定继续、重新表决还是终止")
+		r.annulDecision(r.Get(r.clerk, scheme).Want(200).Text("motion_id")).Has("请决定继续、重新表决还是终止")
 	})
 }
 

@@ -32,7 +32,8 @@ export const toLiftMoney = redirectByServer('这个电梯方案', async ({ param
 export const toWorks = redirectByServer('这个项目', async ({ params, query }) => {
   const id = String(params.id)
   const project = await want(api.GET('/api/v1/staff/projects/{id}', { params: { path: { id } } }))
-  return { path: '/estates/' + project.estate_id, query: { ...query, project: id } }
+  const asked = query.do === 'fill_ledger' ? 'responsible' : query.do
+  return { path: '/estates/' + project.estate_id, query: { ...query, do: asked, project: id } }
 })
 
 /** Leads from the former address of an estate's ledger to the card 资金 of its page. */

@@ -7,19 +7,25 @@ import { dateOf } from '../words'
 import { useProjectEdit } from './edit'
 import PaidField from './PaidField.vue'
 import StepDialog from './StepDialog.vue'
+import { lacksProgress } from './finished'
 import { addReport, toBasisPoints, type Project } from './writes'
 
 const props = defineProps<{ project: Project }>()
 // A report sets the project's progress, so an old figure in the form would undo a colleague's.
 const edit = useProjectEdit(
   () => props.project,
-  ({ works_done_bp }) => ({ on: dateOf(), progress: works_done_bp / 100, paid: '' as number | '', text: '' }),
+  (project) => ({
+    on: dateOf(),
+    progress: lacksProgress(project) ? ('' as const) : project.works_done_bp / 100,
+    paid: '' as number | '',
+    text: '',
+  }),
 )
 const { form } = edit
 const files = ref<File[]>([])
 
 async function store() {
-  const body = { on: form.on, works_done_bp: Math.round(form.progress * 100), paid_bp: toBasisPoints(form.paid), text: form.text, file_ids: await uploadFiles(files.value) }
+  const body = { on: form.on, works_done_bp: Math.round(Number(form.progress) * 100), paid_bp: toBasisPoints(form.paid), text: form.text, file_ids: await uploadFiles(files.value) }
   await addReport(edit, body)
 }
 </script>

@@ -28,6 +28,8 @@ const facts = computed(() => {
     ['项目编号', p.number],
     ['规模', `${p.buildings} 栋，住宅 ${count(p.households)} 户 ${homeArea(p.area_m2)}`],
     ['代建单位', p.party_name],
+    ['改造意愿', p.consents?.willingness_agreement?.words],
+    ['方案表决', p.consents?.scheme_agreement?.words],
     ['总投资', p.total_fen ? yuan(p.total_fen) + ' 元' : '未填'],
     ...p.money_groups.map((group) => [group.name, describeMoney(group)]),
     ['验收意见', p.opinion],

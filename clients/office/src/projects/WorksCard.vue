@@ -5,7 +5,7 @@ import { allPages, want } from '../api/client'
 import { useQuery } from '../api/query'
 import LineIcon from '../parts/LineIcon.vue'
 import { useAskForm } from '../way/errand'
-import { count, fullDay } from '../words'
+import { CODES, count, fullDay } from '../words'
 import { ASKED_CELLS } from './cells'
 import { nameDepartment } from './edit'
 import PaperList from './PaperList.vue'
@@ -49,6 +49,12 @@ const summary = computed((): string => {
   )
   return [`${year} 年度`, lines.join('、')].filter(Boolean).join(' · ')
 })
+const hasLostConsent = computed((): boolean =>
+  (props.project.steps ?? []).some(({ status, missing, lacked }) => {
+    const isLost = (code: string) => ['willingness', 'scheme'].includes(code) && !lacked?.some((g) => g.code === code)
+    return status === 'done' && missing.some(({ code }) => isLost(code))
+  }),
+)
 const next = computed(() => (props.standsAlone ? props.project.way?.next : undefined))
 </script>
 
@@ -77,7 +83,13 @@ const next = computed(() => (props.standsAlone ? props.project.way?.next : undef
       <p>
         {{ next.title }} <span class="soft">{{ next.detail }}</span>
       </p>
+      <span v-if="next.due_on" class="soft">期限{{ fullDay(next.due_on) }}</span>
       <RouterLink v-if="next.allowed" :to="next.link">{{ next.button }}</RouterLink>
+      <span v-else-if="!next.waiting" class="soft">由{{ CODES.role[next.role] }}办理</span>
+    </div>
+    <div v-if="standsAlone && hasLostConsent" class="line" role="status">
+      <span class="tag late">请核查</span>
+      <p class="late">已完成的步骤所依据的居民同意，现在不再有效。</p>
     </div>
     <div v-if="project.stopped_on" class="line" role="status">
       <span class="tag none">已终止</span>
