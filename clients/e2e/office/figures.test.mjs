@@ -66,8 +66,8 @@ test('an estate’s homes, dwellings and owners are each named', async () => {
 test('with a zone chosen, the board counts its estate alone, which is finished and not unasked', async () => {
   const estate = await makeEstate(token, '片区')
   const days = { accepted_on: '2025-11-20', handed_over_on: '2025-12-01' }
-  const { id } = await call(token, 'PUT', `/estates/${estate.id}/finished`, days)
-  await call(token, 'PUT', '/projects/' + id, { batch_year: 2025, zone: '河东片区' })
+  const { id, dates } = await call(token, 'PUT', `/estates/${estate.id}/finished`, days)
+  await call(token, 'PUT', '/projects/' + id, { batch_year: 2025, dates, zone: '河东片区' })
   const { page, seen } = await at('street', '/estates')
   await page.getByLabel('片区', { exact: true }).selectOption('河东片区')
   await page.getByRole('heading', { name: '鼓场街道河东片区的 1 个小区' }).waitFor()

@@ -30,10 +30,6 @@ const ranked = computed(() => listed.value.filter((u) => u.rank))
 const unranked = computed(() => listed.value.filter((u) => !u.rank))
 const chosen = ref('')
 const open = computed<Schema['StaffAssessedBody'] | undefined>(() => units.value.find((u) => u.unit.code === chosen.value) ?? listed.value[0] ?? units.value[0])
-const chosenOther = computed({
-  get: (): string => others.value.find((u) => u.unit.code === chosen.value)?.unit.code ?? '',
-  set: (code: string) => (chosen.value = code),
-})
 const conducts = session.member!.rights.includes('assessments.conduct')
 const freezing = ref(false)
 
@@ -85,7 +81,7 @@ const bulletin = useAction(() => saveFile(api.GET('/api/v1/staff/assessments/{pe
             </tbody>
           </table>
         </template>
-        <select v-if="others.length" v-model="chosenOther" class="in others" aria-label="没有数据的单位">
+        <select v-if="others.length" :value="others.some((u) => u.unit.code === chosen) ? chosen : ''" class="in others" aria-label="没有数据的单位" @change="chosen = ($event.target as HTMLSelectElement).value">
           <option value="" disabled>另有 {{ others.length }} 个单位没有数据</option>
           <option v-for="{ unit } in others" :key="unit.code" :value="unit.code">{{ unit.name }}</option>
         </select>

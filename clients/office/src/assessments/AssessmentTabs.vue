@@ -4,11 +4,7 @@ const PAGES = { '/assessments': '考核', '/assessments/meetings': '联席会议
 </script>
 
 <template>
-  <nav class="tabs" aria-label="考核与督查">
+  <nav class="tabs of-page" aria-label="考核与督查">
     <RouterLink v-for="(words, path) in PAGES" :key="path" :to="path" exact-active-class="on">{{ words }}</RouterLink>
   </nav>
 </template>
-
-<style scoped>
-.tabs { padding: 0 0 10px; border: 0; }
-</style>

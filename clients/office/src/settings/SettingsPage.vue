@@ -33,7 +33,7 @@ const shown = computed((): string => (sections.find(({ code }) => code === route
 
 <template>
   <PageHead title="设置" />
-  <nav class="tabs" aria-label="设置项目">
+  <nav class="tabs of-page" aria-label="设置项目">
     <RouterLink
       v-for="{ code, words } in sections"
       :key="code"
@@ -55,12 +55,3 @@ const shown = computed((): string => (sections.find(({ code }) => code === route
   <CommitteeRules v-else-if="shown === 'committees'" :may-edit="may('management.set')" />
   <CountyProfile v-else :may-edit="may('county.manage')" />
 </template>
-
-<style scoped>
-.tabs {
-  flex-wrap: wrap;
-  padding: 0 0 10px;
-  border: 0;
-  font-size: 14px;
-}
-</style>
