@@ -50,7 +50,7 @@ func (s *Service) WriteBoard(ctx context.Context, caller model.Caller, f BoardFi
 		return err
 	}
 	ofEstates := newBoardSheet("小区", estates.Rows, changes)
-	ofEstates.Note = "“户数”是房屋套数，含商铺、车位。有险情、参与不足、有超期事项、未通过的依次排在前面。" +
+	ofEstates.Note = "“户数”按房屋计，含商铺、车位。有险情、参与不足、有超期事项、未通过的依次排在前面。" +
 		"居民意见取方案表决，没有的取意愿征询，各栋的表决不相加；同意率以参与者为基数，封存以前不列。" +
 		"出资率按金额计，每户以应出为限。比例向下保留两位小数。近七天自" + quantity.InstantWords(changes.from) + "起，款项为同期入账的各来源合计。"
 	ofLifts := newBoardSheet("加装电梯", lifts.Rows, changes)

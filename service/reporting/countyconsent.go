@@ -61,16 +61,20 @@ var resultLooks = map[project.ConsentState]document.WeeklyLook{project.StatePass
 	project.StateNotPassed: document.Inverted}
 
 // newGroupsCell counts the estates of each consent group, with the two that have passed on its first line. The rare
-// groups are named only if they have an estate.
+// groups are named only if they have an estate, on a line of their own.
 func newGroupsCell(groups map[project.ConsentGroup]int) sheetCell {
-	var counts []string
+	var usual, rare []string
 	for _, group := range project.ConsentGroups {
-		isRare := group == project.GroupUnrecorded || group == project.GroupStopped
-		if !isRare || groups[group] > 0 {
-			counts = append(counts, fmt.Sprintf("%s%d个", project.ConsentGroupWords[group], groups[group]))
+		count := fmt.Sprintf("%s%d个", project.ConsentGroupWords[group], groups[group])
+		switch {
+		case group != project.GroupUnrecorded && group != project.GroupStopped:
+			usual = append(usual, count)
+		case groups[group] > 0:
+			rare = append(rare, count)
 		}
 	}
-	return sheetCell{Value: strings.Join(counts[:2], "，"), Below: strings.Join(counts[2:], "，"), Covers: 2}
+	below := strings.TrimSpace(strings.Join(usual[2:], "，") + "\n" + strings.Join(rare, "，"))
+	return sheetCell{Value: strings.Join(usual[:2], "，"), Below: below, Covers: 2}
 }
 
 // newResultCell says whether the residents have consented, with a detail below it where needed.

@@ -24,7 +24,7 @@ type sheetCell = document.WeeklyCell
 
 // countyHeads are the printed columns of the county's sheet (进展表).
 var countyHeads = []document.WeeklyHead{
-	{Name: "序\n号"}, {Name: "小区", IsText: true}, {Name: "房屋\n（套）"}, {Name: "阶段"},
+	{Name: "序\n号"}, {Name: "小区", IsText: true}, {Name: "房屋\n（户）"}, {Name: "阶段"},
 	{Group: "居民同意", Name: "来源"}, {Group: "居民同意", Name: "同意/全部"}, {Group: "居民同意", Name: "结果"},
 	{Group: "居民出资（元）", Name: "应收", IsSum: true}, {Group: "居民出资（元）", Name: "已收", IsSum: true},
 	{Group: "加装电梯（元）", Name: "部数"}, {Group: "加装电梯（元）", Name: "应收", IsSum: true},

@@ -24,7 +24,7 @@ func TestTheBoardCountsVotesPollsAndEndedEstatesApart(t *testing.T) {
 			wantAt(t, board, "map[not_asked:2 not_passed:0 passed:3 running:0]", "summary", "consent_states")
 		}
 		wantPrinted(t, r.Get(r.clerk, boardPath+".pdf"), "6/6户业主通过", "意愿征询6/6户通过", "旧园社区6评估——无记录",
-			"新园社区6未开始——尚未征询", "表决通过1个，意愿通过1个未通过0个，进行中0个，尚无结论1个，无记录1个，已终止1个")
+			"新园社区6未开始——尚未征询", "表决通过1个，意愿通过1个未通过0个，进行中0个，尚无结论1个无记录1个，已终止1个")
 		wantPrinted(t, r.getSummary("旧园"), "改造意愿无记录")
 		wantPrinted(t, r.getSummary("票园"), "同意6/6户业主")
 	}, "票园", "愿园", "停园", "旧园", "新园")

@@ -229,7 +229,7 @@ func TestBoardCountySheetWorkbookAndSummaryHaveTheSameFigures(t *testing.T) {
 			}
 		}
 
-		const counts = "合计（24个）144表决通过2个，意愿通过4个未通过7个，进行中4个，尚无结论6个，已终止1个"
+		const counts = "合计（24个）144表决通过2个，意愿通过4个未通过7个，进行中4个，尚无结论6个已终止1个"
 		if got := dropSpaces(joinCells(findRow(t, table(t, book, "进展表"), "合计（24个）")[:7])); got != counts {
 			t.Errorf("the workbook counts %s", got)
 		}

@@ -58,9 +58,9 @@ test('the 通报 is printed from 投诉统计', async () => {
 test('an estate’s homes, dwellings and owners are each named', async () => {
   const { page } = await at('street', '/estates')
   const row = page.getByRole('row', { name: /临江花园/ })
-  assert.match(await row.innerText(), /房屋 94 套[^]*\/81 户业主/)
+  assert.match(await row.innerText(), /房屋 94 户[^]*\/81 户业主/)
   await row.getByRole('link', { name: '临江花园', exact: true }).click()
-  await page.getByText('房屋 94 套，其中住宅 84 户').waitFor()
+  await page.getByText('房屋 94 户，其中住宅 84 户').waitFor()
 })
 
 test('with a zone chosen, the board counts its estate alone, which is finished and not unasked', async () => {
@@ -73,6 +73,6 @@ test('with a zone chosen, the board counts its estate alone, which is finished a
   await page.getByRole('heading', { name: '鼓场街道河东片区的 1 个小区' }).waitFor()
   await seen.settled()
   const shown = (await page.locator('main').innerText()).replaceAll(/\s/g, '')
-  assert.match(shown, /房屋12套.*0个表决通过0个意愿通过.*0个尚无结论1个无记录.*无征询记录/)
+  assert.match(shown, /房屋12户.*0个表决通过0个意愿通过.*0个尚无结论1个无记录.*无征询记录/)
   await inspect(page, 'board-zone')
 })

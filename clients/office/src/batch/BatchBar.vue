@@ -75,7 +75,7 @@ const summary = computed((): string => {
     未开始: polls.value.filter(({ poll }) => poll!.status === 'scheduled').length,
   }
   const parts = Object.entries(states).flatMap(([words, n]) => (n ? `${n} 个${words}` : []))
-  return parts.join('，') || `房屋 ${count(props.estates.reduce((sum, row) => sum + row.homes, 0))} 套`
+  return parts.join('，') || `房屋 ${count(props.estates.reduce((sum, row) => sum + row.homes, 0))} 户`
 })
 const hasForms = computed((): boolean => props.estates.some((row) => row.building_bars || (row.poll && !isClosed(row))))
 

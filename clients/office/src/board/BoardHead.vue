@@ -15,7 +15,7 @@ const route = useRoute()
 
 const crumb = computed((): string => {
   const homes = props.board.selected?.homes
-  return '截至 ' + fullDayAndTime(props.board.as_of) + (homes ? ` · 房屋 ${count(homes)} 套，含商铺、车位` : '')
+  return '截至 ' + fullDayAndTime(props.board.as_of) + (homes ? ` · 房屋 ${count(homes)} 户，含商铺、车位` : '')
 })
 
 const PAPERS = { pdf: '打印进展表', xlsx: '下载 Excel' }

@@ -114,7 +114,7 @@ const stageAge = computed((): string => {
         {{ row.poll.waiting_answers }} 份手机作答待核对
       </FigureLink>
       <small>
-        <template v-if="place">{{ place }} · </template>{{ isLift ? `${row.homes} 户` : `房屋 ${count(row.homes)} 套` }}
+        <template v-if="place">{{ place }} · </template>{{ isLift ? '' : '房屋 ' }}{{ count(row.homes) }} 户
         <FigureLink v-if="row.incomplete" :to="`/homes?estate=${row.estate_id}&incomplete=any`" right="registry.read">
           待补 {{ count(row.incomplete) }}
         </FigureLink>

@@ -20,7 +20,7 @@ const missingWords = (missing: { message: string }[]) => missing.slice(0, FEW).m
     <LoadState :data="estates.data.value" :failed="estates.failed.value" @again="estates.refresh">
       <p v-if="!estates.data.value?.total">暂无小区。</p>
       <table v-else class="t">
-        <thead><tr><th>小区</th><th class="n">建成年份</th><th class="n">房屋（套）</th><th class="n">一年投诉</th><th>条件</th><th>待补事项</th><th class="n">项目</th></tr></thead>
+        <thead><tr><th>小区</th><th class="n">建成年份</th><th class="n">房屋（户）</th><th class="n">一年投诉</th><th>条件</th><th>待补事项</th><th class="n">项目</th></tr></thead>
         <tbody>
           <tr v-for="e in estates.data.value.items" :key="e.estate_id">
             <td><RouterLink v-if="mayKeep || e.project" :to="'/estates/' + e.estate_id">{{ e.estate }}</RouterLink><template v-else>{{ e.estate }}</template></td><td class="n">{{ e.built_year }}</td><td class="n">{{ count(e.homes) }}</td><td class="n">{{ e.cases }}</td>

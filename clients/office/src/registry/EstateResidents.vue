@@ -24,11 +24,11 @@ const loadCard = () =>
 <template>
   <section class="card" aria-label="居民">
     <h2><LineIcon name="users" />居民 <RouterLink :to="homeList">房屋名册</RouterLink></h2>
-    <p class="headline"><BigFigure :value="residents.bound" :whole="estate.properties" unit="套房屋已绑定手机" /></p>
+    <p class="headline"><BigFigure :value="residents.bound" :whole="estate.properties" unit="户房屋已绑定手机" /></p>
     <BarLine :whole="estate.properties" :parts="[{ value: residents.bound }]" />
     <ul class="lines">
       <li v-if="residents.bound < estate.properties">
-        <span>{{ count(estate.properties - residents.bound) }} 套未绑定</span>
+        <span>{{ count(estate.properties - residents.bound) }} 户未绑定</span>
         <DownloadButton v-if="hasCodes" class="link" :name="estate.name + '二维码.pdf'" :load="loadCard">
           打印小区二维码
         </DownloadButton>
@@ -42,11 +42,11 @@ const loadCard = () =>
         <RouterLink :to="'/bindings?estate=' + estate.id">去核对</RouterLink>
       </li>
       <li v-if="residents.wrong_number">
-        <span>{{ count(residents.wrong_number) }} 套号码有误</span>
+        <span>{{ count(residents.wrong_number) }} 户号码有误</span>
         <RouterLink :to="homeList + '&only=wrong_number'">看名单</RouterLink>
       </li>
       <li v-if="residents.absent">
-        <span>{{ count(residents.absent) }} 套出租或空置</span>
+        <span>{{ count(residents.absent) }} 户出租或空置</span>
       </li>
     </ul>
   </section>

@@ -114,7 +114,7 @@ const lacksArea = (incomplete: string) => incomplete.startsWith('area')
               </tr>
             </tbody>
           </table>
-          <PageTurner v-model="page" :total="homes.data.value.total" :size="SIZE" unit="套" />
+          <PageTurner v-model="page" :total="homes.data.value.total" :size="SIZE" unit="户" />
         </template>
       </LoadState>
     </div>

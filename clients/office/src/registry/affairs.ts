@@ -34,7 +34,7 @@ export function findRunningVote({ motions, way }: Page): Motion | undefined {
 
 /** An estate's size. Projects and polls count only its dwellings. */
 export const describeHomes = ({ properties, dwellings }: Page['estate']): string =>
-  (properties === dwellings ? '' : `房屋 ${count(properties)} 套，其中`) + `住宅 ${count(dwellings)} 户`
+  (properties === dwellings ? '' : `房屋 ${count(properties)} 户，其中`) + `住宅 ${count(dwellings)} 户`
 
 /** The measure word of a roll: a poll counts dwellings, and a vote counts owners. */
 export const unitOf = (kind: string): string => (kind === 'willingness' ? '户' : '户业主')
