@@ -164,7 +164,7 @@ func (l *loader) keepStoredSums(z *zoneImport) {
 				r.giveToZone(i)
 			case r.hasOnlyZoneMoney() && z.hasColumn(totalHead) && (!z.isWhole || i == totalColumn):
 				l.addWarning(r, c.head, "amount_unclear",
-					"看不出是片区合计还是本小区的数，这一格未录入。请在项目页面修改，或导入写明片区全部小区的台账")
+					"看不出是片区合计还是本小区的数，这一格未录入。请在小区页面的“工程”中修改，或导入写明片区全部小区的台账")
 				delete(r.cells, i)
 			}
 		}
@@ -217,7 +217,7 @@ func (l *loader) readZonePaid(z *zoneImport) {
 		l.addWarning(r, columns[i].head, "zone_paid",
 			fmt.Sprintf("%s 按整个“%s”的支付进度录入。如果只是一个小区的，请每行都填写", quantity.BasisPoints(n), z.name))
 	case !isPresent && (i != paidColumn || z.stored.shared.Paid != nil):
-		l.addWarning(r, columns[i].head, "zone_paid_kept", "片区的支付进度不变；要修改，请在项目页面填写，或导入片区的全部小区、只写一次")
+		l.addWarning(r, columns[i].head, "zone_paid_kept", "片区的支付进度不变；要修改，请在小区页面的“工程”中填写，或导入片区的全部小区、只写一次")
 	}
 }
 

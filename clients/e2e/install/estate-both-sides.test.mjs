@@ -434,7 +434,7 @@ async function buildAndHandOver() {
   await fillCell('登记开工日期', { 实际开工: today })
   await doStep('登记完工', '保存', { 完工日期: today, 已经核对: true })
   const acceptance = { 验收日期: today, 结论: '合格', 验收报告: PICTURE, 报县政府办公室日期: today }
-  await doStep('登记验收', '保存', { ...acceptance, 移交街道日期: today, 移交记录: PICTURE })
+  await doStep('登记验收和移交', '保存', { ...acceptance, 移交街道日期: today, 移交记录: PICTURE })
   await doStep('确认验收和移交', '确认')
 }
 

@@ -340,7 +340,7 @@ var ledgerSteps = map[string]struct{ title, button, form string }{
 	"works_at_zero":     {"登记各项完成量", "登记完成量", "works_at_zero"},
 	"quantities":        {"登记各项完成量", "登记完成量", "quantities"},
 	"problems":          {"整改问题并销号", "查看问题", ""},
-	"accepted":          {"组织验收", "登记验收", "accepted"},
+	"accepted":          {"组织验收", "登记验收和移交", "accepted"},
 	"qualified":         {"登记验收结论", "登记验收", "accepted"},
 	"warranty":          {"补录验收日期", "登记验收", "accepted"},
 	"acceptance_report": {"上传验收报告", "上传验收报告", "acceptance_report"},
