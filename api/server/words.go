@@ -596,7 +596,7 @@ func officeWords() map[string]WordList {
 			{"drop_revision", "放弃修改"}, {"enter_signature", "登记签字"}, {"confirm_signature", "复核签字"},
 			{"set_dates", "填写日期"}, {"report", "报进度"}, {"add_paper", "上传材料"}, {"accept", "登记验收"},
 			{"print_acceptance", "打印验收表"}, {"print_handover", "打印移交表"}, {"complete", "完成这一步"}, {"pass", "先行通过"},
-			{"correct_finished", "更正日期"}, {"stop", "终止项目"},
+			{"correct_finished", "更正日期"}, {"stop", "终止项目"}, {"send_back", "退回"},
 		}),
 		"audit_subject": sortWords(audit.Subjects),
 		"audit_verb":    sortWords(auditVerbs()),

@@ -37,7 +37,8 @@ var readsOutcomeAlone = map[string]string{
 	"it gets only questions without a caveat":               "clients/office/src/assemblies/NextSteps.vue",
 	"the server has applied the caveat": `clients/office/src/registry/EstateAgreement.vue
 		clients/office/src/board/BoardConsent.vue clients/office/src/batch/willingness.ts
-		clients/office/src/batch/BatchBar.vue`,
+		clients/office/src/batch/BatchBar.vue clients/office/src/projects/WorksCard.vue
+		clients/office/src/registry/EstatePage.vue`,
 	"an outside record is never signed":   "service/outside.decide",
 	"the outcome is a phone's self-check": "clients/resident/src/pages/check/index.vue clients/resident/src/pages/check/steps.ts",
 }
