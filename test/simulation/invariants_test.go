@@ -190,7 +190,7 @@ func (w *world) checkSteps(e *estate) {
 	for _, step := range p.list("steps") {
 		isDone := step.text("status") == "done"
 		isSurvey := step.text("step") == "survey"
-		w.require(!isDone || isSurvey && wasEverWilling && step.object["automatic"] == true, "completed: %s", step)
+		w.require(!isDone || isSurvey && wasEverWilling && step["automatic"] == true, "completed: %s", step)
 		w.require(isDone || !isSurvey || !e.isSurveyed, "not completed: %s", step)
 	}
 	w.require(p.child("way").child("next").text("code") != "complete_step", "a click only confirms: %s", p)

@@ -92,7 +92,7 @@ watch(
       <div v-if="planned" class="planned">
         <BigFigure
           v-if="planned.total_fen"
-          label="计划投资"
+          :label="planned.of_scheme ? '方案计划投资' : '计划投资'"
           :value="sums.format(planned.total_fen)"
           :unit="sums.unit"
         />
