@@ -9,6 +9,7 @@ const { applyEdits, compareEdits, findMaskedConflicts, listEdits } = await loadT
 const EXCEPTIONS = [
   'assemblies/{id}/ballots/{voter_id}',
   'checklists/{id}/{code}',
+  'lift-plans/{id}/compensation/{property_id}',
   'motions/{id}/ballots/{voter_id}',
   'motions/{id}/ballots/{voter_id}/reading',
   'motions/{id}/calls/{call_id}/outcome',

@@ -2,7 +2,6 @@
 import { computed, ref } from 'vue'
 import { useAction } from '../api/action'
 import { api, want } from '../api/client'
-import { writeNew } from '../drafts/useEdit'
 import ExpenseForm from '../funds/ExpenseForm.vue'
 import { shortYuan } from '../funds/till'
 import DeedButton from '../parts/DeedButton.vue'
@@ -43,7 +42,7 @@ const openExpense = useAction(async () => {
 async function takeBack(): Promise<void> {
   const params = { path: { id: planId.value, property_id: props.home.property_id } }
   const body = { take_back_id: offer.value.paper_id }
-  await want(writeNew.PUT('/api/v1/staff/lift-plans/{id}/compensation/{property_id}', { params, body }))
+  await want(api.PUT('/api/v1/staff/lift-plans/{id}/compensation/{property_id}', { params, body }))
   emit('changed')
 }
 </script>

@@ -2,7 +2,6 @@
 import { computed, reactive, ref } from 'vue'
 import { api, want } from '../api/client'
 import { uploadFiles } from '../api/files'
-import { writeNew } from '../drafts/useEdit'
 import { shortYuan } from '../funds/till'
 import DateField from '../parts/DateField.vue'
 import DownloadButton from '../parts/DownloadButton.vue'
@@ -37,7 +36,7 @@ async function store(): Promise<void> {
   const params = { path: { id: id!, property_id: props.home.property_id } }
   const body = { ...form, version, scan_file_ids: await uploadFiles(files.value) }
   try {
-    await want(writeNew.PUT('/api/v1/staff/lift-plans/{id}/compensation/{property_id}', { params, body }))
+    await want(api.PUT('/api/v1/staff/lift-plans/{id}/compensation/{property_id}', { params, body }))
   } finally {
     emit('changed')
   }
