@@ -15,8 +15,8 @@ import (
 	"gongdi/service/schemes"
 )
 
-// findAdoptable returns the project that a request to open the entry e means, if another act has already opened it. That
-// is the estate's automatic project, if isAdoptable says so. It returns nil otherwise.
+// findAdoptable returns the project that a request to open the entry e means, if another act has already opened it.
+// That is the estate's automatic project, if it is of the same batch or its works have not begun. Otherwise it is nil.
 func (s *Service) findAdoptable(tx *gorm.DB, caller model.Caller, e *Entry) (*View, error) {
 	views, err := s.readProjects(tx, "p.estate_id = ? AND p.origin = ? AND p.stopped_on = ''", e.EstateID,
 		model.ProjectAutomatic)
