@@ -396,6 +396,7 @@ var intendedDifferences = map[string]string{
 
 	`/lift-plans/\w+/page \.steps\.items\.status is \w+, and was waiting$`: "the records complete a lift's early steps",
 	`/lift-plans/\w+/page \.steps\.items\.(needs|unmet) has `:              "those steps need no entry, and hold up no later one",
+	`\.way\.next\.button is 登记验收和移交, and was 登记验收$`:                        "acceptance and handover are one form",
 	`\.way\.next\.link is /lifts/\S+, and was /funds/lift/`:                "a lift's page holds its money",
 }
 

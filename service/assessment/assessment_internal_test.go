@@ -15,17 +15,20 @@ func TestAUnitSeesItsOwnLineAndWhoAssessesSeesAll(t *testing.T) {
 		{AssessmentStanding: model.AssessmentStanding{Assessed: department}}}
 	for _, c := range []struct {
 		role model.Role
+		area string
 		all  bool
 		own  int
 	}{
-		{model.RoleCounty, true, 0}, {model.RoleStreet, true, 0}, {model.RoleCommunity, false, 1},
-		{model.RoleDepartment, false, 1}, {model.RoleGrid, false, 0}, {model.RoleAuditor, false, 0},
-		{model.RoleAdmin, false, 0},
+		{model.RoleCounty, "520523", true, 0}, {model.RoleStreet, "520523001", true, 0},
+		{model.RoleCounty, community.UnitCode, false, 1}, {model.RoleStreet, community.UnitCode, false, 1},
+		{model.RoleCommunity, community.UnitCode, false, 1}, {model.RoleDepartment, "520523", false, 1},
+		{model.RoleGrid, community.UnitCode, false, 0}, {model.RoleAuditor, community.UnitCode, false, 0},
+		{model.RoleAdmin, community.UnitCode, false, 0},
 	} {
-		caller := model.Caller{Role: c.role, AreaCode: community.UnitCode, Department: department.UnitCode}
+		caller := model.Caller{Role: c.role, AreaCode: c.area, Department: department.UnitCode}
 		unit, all := ownUnit(caller)
 		if own := linesOf(lines, unit); all != c.all || len(own) != c.own {
-			t.Errorf("%s sees all: %t, of its own %d lines", c.role, all, len(own))
+			t.Errorf("%s of %s sees all: %t, of its own %d lines", c.role, c.area, all, len(own))
 		}
 	}
 }
