@@ -34,7 +34,8 @@ func TestMigrationOutdatesOvertakenSharesAndKeepsManagements(t *testing.T) {
 			now := time.Now()
 			for zone, paid := range map[string]int{"a": 10_000, "b": 2000} {
 				write(&model.ZoneBudget{Zone: zone, Total: 1, Money: map[model.InvestedSource]quantity.Fen{}, Paid: new(3000)}, "paid_on", "paid_outdated")
-				write(&model.Project{ID: zone, Number: zone, EstateID: zone, Zone: zone, BatchYear: 2026, Paid: paid}, "paid_given", "sent_back")
+				write(&model.Project{ID: zone, Number: zone, EstateID: zone, Zone: zone, BatchYear: 2026, Paid: paid}, "paid_given",
+					"sent_back", "copied_schemes")
 			}
 			write(&model.EstateManagement{EstateID: "a", Mode: model.CompanyManaged, Services: []string{},
 				Source: model.SourcePapers, UpdatedAt: now})
