@@ -143,7 +143,7 @@ func TestAnonymousDangersThatCountAreTasksAfterTheCounting(t *testing.T) {
 		d.wantDangerTasks("0")
 
 		// A task whose words a later rule no longer takes for a danger can still be ended.
-		d.exec("UPDATE survey_remarks SET id = 'earlier', danger_at = ? WHERE id = ?", d.Now(), fire)
+		d.exec("UPDATE survey_remarks SET id = 'earlier', danger_at = ? WHERE id = ?", d.Now().Add(-time.Minute), fire)
 		d.wantDangerTasks("1")
 		d.decideAnonymous(d.clerk, "no_danger", d.list().Text("erased_dangers", 0, "digest")).Want(200)
 		d.wantDangerTasks("0")

@@ -15,7 +15,7 @@ func (s *street) wantProposals(motion string, want ...string) (paths []string) {
 	s.T.Helper()
 	path := staffMotion(motion) + "/roll-corrections"
 	list := s.Get(s.clerk, path).Want(200)
-	var got []string
+	var got, listed []string
 	for i := range list.Items("items") {
 		if list.Text("items", i, "status") != "proposed" {
 			continue
@@ -25,10 +25,17 @@ func (s *street) wantProposals(motion string, want ...string) (paths []string) {
 			kinds = append(kinds, strings.Trim(fmt.Sprint(list.At("items", i, "changes", home, "kinds")), "[]"))
 		}
 		got = append(got, strings.Join(kinds, ", "))
-		paths = append(paths, path+"/"+list.Text("items", i, "id"))
+		listed = append(listed, path+"/"+list.Text("items", i, "id"))
 	}
-	if !slices.Equal(got, want) {
+	// Proposals of the same millisecond are listed in any order.
+	if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want))) {
 		s.T.Fatalf("the proposals are %q, want %q: %s", got, want, list.Raw)
+	}
+	for _, kinds := range want {
+		i := slices.Index(got, kinds)
+		paths = append(paths, listed[i])
+		got = slices.Delete(got, i, i+1)
+		listed = slices.Delete(listed, i, i+1)
 	}
 	return paths
 }
