@@ -1,6 +1,8 @@
 package funds
 
 import (
+	"cmp"
+
 	"gorm.io/gorm"
 
 	"gongdi/internal/store"
@@ -24,18 +26,37 @@ func (t TakingsBySource) Sum() (sum collect.Takings) {
 	return sum
 }
 
-const takingsOfEstates = "SELECT l.purpose_id, l.source AS `key`, " + movedOf +
-	" AND l.purpose_type = 'estate' AND l.purpose_id IN ? GROUP BY l.purpose_id, l.source"
+const takingsOfEstates = "SELECT l.purpose_id, l.source AS `key`, " +
+	"COALESCE((SELECT p.contributor FROM pledges p WHERE p.id = l.pledge_id), '') AS contributor, " + movedOf +
+	" AND l.purpose_type = 'estate' AND l.purpose_id IN ? GROUP BY 1, 2, 3"
+
+// groupOfCompany names the group of whatever a company gives, be it a payment, a donation or materials.
+var groupOfCompany = map[model.Contributor]model.MoneyGroup{model.OriginalUnit: model.FromUnit,
+	model.PipelineCompany: model.FromPipes, model.SocialCapital: model.FromSociety}
+
+// TakingsByGroup holds what came from each group of the county's ledger.
+type TakingsByGroup map[model.MoneyGroup]collect.Takings
 
 // ReadTakings returns what came for the works of the given estates, by estate id.
-func ReadTakings(tx *gorm.DB, estateIDs []string) (map[string]TakingsBySource, error) {
-	rows, err := store.All[purposeTotal](tx, "what came for the works of estates", takingsOfEstates, estateIDs)
-	out := map[string]TakingsBySource{}
+func ReadTakings(tx *gorm.DB, estateIDs []string) (map[string]TakingsByGroup, error) {
+	type row struct {
+		PurposeID   string
+		Contributor model.Contributor
+		Total
+	}
+	rows, err := store.All[row](tx, "what came for the works of estates", takingsOfEstates, estateIDs)
+	out := map[string]TakingsByGroup{}
 	for _, r := range rows {
 		if out[r.PurposeID] == nil {
-			out[r.PurposeID] = TakingsBySource{}
+			out[r.PurposeID] = TakingsByGroup{}
 		}
-		out[r.PurposeID].add(model.Source(r.Key), r.In, r.Refunded)
+		source := model.Source(r.Key)
+		group := model.MoneyGroupOf(source)
+		if group == model.FromResidents {
+			group = cmp.Or(groupOfCompany[r.Contributor], group)
+		}
+		taken := collect.NewTakings(source == model.InKind, r.In, r.Refunded)
+		out[r.PurposeID][group] = out[r.PurposeID][group].Plus(taken)
 	}
 	return out, err
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 
 	"golang.org/x/sync/errgroup"
@@ -265,7 +266,7 @@ func (s *Service) readProjects(tx *gorm.DB, where string, args ...any) ([]View, 
 // record it by project.
 type estateFacts struct {
 	sizes    map[string]registry.EstateSize
-	takings  map[string]funds.TakingsBySource
+	takings  map[string]funds.TakingsByGroup
 	projects []struct{ EstateID, Number string }
 }
 
@@ -287,10 +288,7 @@ func (f estateFacts) addTo(views []View) {
 	for i := range views {
 		v := &views[i]
 		v.Register.EstateSize = f.sizes[v.EstateID]
-		for source, t := range f.takings[v.EstateID] {
-			group := model.MoneyGroupOf(source)
-			v.Takings[group] = v.Takings[group].Plus(t)
-		}
+		maps.Copy(v.Takings, f.takings[v.EstateID])
 		for _, p := range f.projects {
 			if p.EstateID == v.EstateID && p.Number != v.Number {
 				v.SharedWith = append(v.SharedWith, p.Number)

@@ -136,3 +136,26 @@ func TestAWeeksChangesNameTheReversalOfAnEarlierWeeksReceipt(t *testing.T) {
 		c.wantBoardCells("小区", "近七天变化", "冲销 100.00 元")
 	})
 }
+
+func TestACompanysGiftIsNotTheResidentsMoney(t *testing.T) {
+	t.Parallel()
+	eachCollecting(t, func(t *testing.T, c *collecting) {
+		c.start(nil)
+		project := projects + "/" + c.Post(c.clerk, projects, c.renewal(fields{"estate_id": c.estateID})).Want(201).Text("id")
+		c.check(c.pay(0, 1200_00, "cash")).Want(200)
+		gifts := []struct {
+			contributor, source string
+			fen                 int
+		}{{"original_unit", "cash", 300_00}, {"pipeline_company", "in_kind", 400_00}, {"social_capital", "donation", 500_00}}
+		for _, gift := range gifts {
+			company := object{"type": gift.contributor, "name": "测试公司"}
+			id := c.entered("estate", c.estateID, company, gift.source, gift.fen).Want(201).Text("id")
+			c.check(c.Post(c.clerk, pledges+"/"+id+"/receipts", c.newPaper(gift.fen, gift.source))).Want(200)
+		}
+		seen := c.Get(c.clerk, project).Want(200)
+		wantAt(t, seen, float64(1200_00), "money_groups", 1, "received_fen")
+		wantAt(t, seen, float64(300_00), "money_groups", 2, "received_fen")
+		wantAt(t, seen, float64(400_00), "money_groups", 3, "in_kind_fen")
+		wantAt(t, seen, float64(500_00), "money_groups", 4, "received_fen")
+	})
+}

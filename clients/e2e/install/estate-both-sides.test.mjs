@@ -396,7 +396,6 @@ async function passScheme(owner) {
     assert.doesNotMatch(readPDF(paper), /已落实/)
   }
   await holdVote('表决', ballots, owner, () => castBallot(owner, 'scheme-vote', '约8,000元'))
-  await doStep('填写责任人', '保存', { 责任单位: '县住建局', 责任人: '测试' })
 }
 
 /** The owner has paid at the counter, and a colleague checks the receipt. */
@@ -430,6 +429,7 @@ async function fillCell(button, values) {
 
 async function buildAndHandOver() {
   const today = clock.day()
+  await doStep('填写责任人', '保存', { 责任单位: '县住建局', 责任人: '测试' })
   await fillCell('登记施工单位', { 施工单位: '测试建筑公司' })
   await fillCell('登记开工日期', { 实际开工: today })
   await doStep('登记完工', '保存', { 完工日期: today, 已经核对: true })

@@ -52,6 +52,7 @@ const grounded = ref<Pledge>()
         </tr>
       </tbody>
     </table>
+    <p v-if="pledges.length && of === 'estate'" class="soft">到账和退还在每一笔的右侧登记；不在清单里的，先“登记认缴”。</p>
     <PledgeGround v-if="grounded" :id="grounded.id" @close="grounded = undefined" @stored="emit('changed')" />
     <ActionNote :refused="confirm.refused.value" />
   </section>

@@ -26,7 +26,7 @@ const ask = useAskForm()
 const isUnderWay = computed((): boolean => {
   const { stage, step, consents } = props.project
   if (stage === 'vote') return consents?.scheme_agreement?.outcome === 'passed'
-  if (stage === 'evaluation') return step === 'acceptance'
+  if (stage === 'evaluation') return !!step && step !== 'evaluation' // until the handover is confirmed
   return stage === 'works' || stage === 'acceptance'
 })
 const isUnfolded = ref(false)

@@ -47,7 +47,10 @@ const waiting = computed((): string[] => {
 const view = ref<'entries' | 'balances'>()
 const card = ref<HTMLElement>()
 const scrollToCard = () => card.value?.scrollIntoView({ block: 'nearest' })
-onAskedForm(['entries', 'balances'], (code) => (view.value = code as typeof view.value))
+onAskedForm(['entries', 'balances'], (code) => {
+  view.value = code as typeof view.value
+  card.value?.scrollIntoView({ block: 'start' })
+})
 
 // The ledger opens these forms itself, and takes their names out of the address.
 const LEDGER_FORMS = [...MONEY_FORMS, 'new_collection', 'name_account', 'check_account']
