@@ -29,7 +29,8 @@ export function describePath(root: unknown, path: string[], wording: Wording = {
     const item = valueAt(list, [key])
     return isFields(item) ? captionOf(item) || `第 ${list.indexOf(item) + 1} 项` : '已删除的一项'
   })
-  return words.filter(Boolean).join(' · ') || '其他内容'
+  const isRepeated = (word: string, i: number): boolean => !!words[i + 1]?.endsWith(word)
+  return words.filter((word, i) => word && !isRepeated(word, i)).join(' · ') || '其他内容'
 }
 
 /** Puts the value at a path into words. The parts of a field such as `money_fen` are amounts too. */
