@@ -53,8 +53,4 @@ const sums = computed(() => listAdvanceSums(props.own, props.toCome))
 .advance-line {
   justify-content: space-between;
 }
-.agreement .paper.advance {
-  margin: 0;
-  padding: 0 12px 4px;
-}
 </style>

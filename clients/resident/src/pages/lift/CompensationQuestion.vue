@@ -165,9 +165,6 @@ void refresh()
   align-items: center;
   justify-content: space-between;
 }
-.phone .compensation-head .more {
-  margin: -10px 0;
-}
 .compensation-scope {
   margin-top: 8px;
 }

@@ -35,7 +35,7 @@ function copyForGroup(): void {
       <view v-if="rooms" class="sub">{{ rooms }}</view>
       <view>{{ next.hint }}</view>
       <view v-for="landing in landings" :key="landing[0].room" class="landing">
-        <view v-for="door in landing" :key="door.room" :class="['landing-door', 'door-' + door.state]">
+        <view v-for="door in landing" :key="door.room" :class="['landing-door', door.state === 'open' ? 'door-open' : '', door.state === 'free' ? 'door-free' : '']">
           <view>{{ door.room }}</view>
           <view class="door-state">{{ door.state === 'done' ? '✓ ' : '' }}{{ door.words }}</view>
         </view>
@@ -93,12 +93,5 @@ function copyForGroup(): void {
 }
 .landing-note {
   margin-top: 6px;
-}
-.phone .more.organiser-quit {
-  margin: 0 auto calc(-1 * var(--above));
-  color: var(--ink-2);
-  font-size: var(--side);
-  font-weight: 400;
-  text-decoration: underline;
 }
 </style>

@@ -100,7 +100,7 @@ if (props.home.relation === 'owner') showOrganiser()
   <MessageScreen v-else-if="home.relation !== 'owner'" :title="title" :who="home.label" :head="OWNERS_ONLY" />
   <Opening v-else-if="!data" :title="title" :failed="failed" @again="show" />
   <QuestionScreen
-    v-else-if="isChanging || !(mine || data.deferral)"
+    v-else-if="isChanging || !(mine || data?.deferral)"
     :who="home.label"
     :aloud="[QUESTION, ...listEstimateWords(lead), WHO_SEES]"
     note="不算投票，也不是答应出钱"

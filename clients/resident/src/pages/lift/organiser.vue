@@ -83,7 +83,7 @@ onPageLoad((params) => {
     @again="write.again()"
   />
   <OrganiserScreen
-    v-else-if="lead.role === 'organiser'"
+    v-else-if="lead?.role === 'organiser'"
     :lead="lead"
     :strip="sayStale(failed, at)"
     :refused="write.refused"
@@ -98,7 +98,7 @@ onPageLoad((params) => {
       @choose="switchPhone"
     />
   </OrganiserScreen>
-  <Screen v-else-if="lead.me" :title="title" :who="lead.label" :aloud="aloud" :step="lead.role">
+  <Screen v-else-if="lead?.me" :title="title" :who="lead.label" :aloud="aloud" :step="lead.role">
     <view class="ask">{{ question }}</view>
     <view class="paper lift-task">
       <view class="topic"><LineIcon name="users" />本单元的邻居会看到</view>
@@ -123,7 +123,7 @@ onPageLoad((params) => {
     </template>
   </Screen>
   <MessageScreen
-    v-else-if="lead.organiser"
+    v-else-if="lead?.organiser"
     :title="title"
     :who="lead.label"
     :head="`牵头人是${introduce(lead.organiser)}`"
