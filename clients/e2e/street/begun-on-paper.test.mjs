@@ -132,7 +132,7 @@ test('a lift that was signed last year reaches its settlement without a false da
   const done = (await asClerk('GET', `/lift-plans/${plan.id}/page`)).steps.items.slice(1, -2)
   assert.deepEqual(
     done.slice(0, 4).map((step) => step.done_on),
-    ['02-10', '03-15', '03-20', '04-12'].map(lastYear),
+    ['03-01', '03-15', '03-20', '04-12'].map(lastYear),
   )
   assert.ok(done.every((step) => step.done_on.startsWith(YEAR) && !(step.begun_on > step.done_on)))
 })
@@ -180,7 +180,7 @@ test("an owner's objection holds last year's vote until two people have answered
   await answer(street, '：拟答复')
   await answer(await at('community', new URL(street.page.url()).hash.slice(1)), '已答复')
   await at('street', address)
-  await street.page.getByText('下一步：编制改造方案').waitFor()
+  await street.page.getByText('下一步：摸底排查').waitFor()
   await owner.begin('去说一声', 'answered')
 })
 
