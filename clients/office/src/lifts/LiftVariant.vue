@@ -82,6 +82,7 @@ const view = computed((): View => {
     revised.value.some((variant) => variant.allowed.includes('confirm_revision'))
   return mayCheck ? 'checks' : 'homes'
 })
+const checkedTill = { of: 'lift', id } as const
 const checks = ref<InstanceType<typeof VoucherChecks>>()
 onAskedForm(Object.keys(VIEW_OF_STEP), (code) => {
   chosen.value = VIEW_OF_STEP[code]
@@ -187,7 +188,7 @@ const menu = ref<InstanceType<typeof LiftMenu>>()
       <VoucherChecks
         ref="checks"
         :purpose-id="id"
-        :till="{ of: 'lift', id }"
+        :till="checkedTill"
         @checked="changed"
         @correct="openTill('', $event)"
       />

@@ -47,7 +47,7 @@ function leadOn(): void {
     :step="way.next"
     :owner="owner"
     :class="{ quiet: isQuiet }"
-    @click="isPressed = true"
+    @pressed="isPressed = true"
     @changed="emit('changed')"
   >
     <slot />

@@ -7,7 +7,7 @@ import { beginErrand, type NextStep, type WayOwner } from './errand'
 
 // 下一步 as a strip, with the page's one green button. The slot is for grey buttons.
 const props = defineProps<{ step: NextStep; owner: WayOwner }>()
-defineEmits<{ changed: [] }>()
+const emit = defineEmits<{ changed: []; pressed: [] }>()
 
 // While residents vote, the office may still have a line of the checklist to do.
 const isWaiting = computed((): boolean => props.step.waiting && !props.step.checklist?.some((line) => line.current))
@@ -23,6 +23,11 @@ const terms = computed((): string => {
   const isForBoth = role === 'community' && (allowed || isCheck.value)
   return due + (isForBoth ? '由社区或街道办理。' : `由${CODES.role[role]}办理。`)
 })
+
+function begin(): void {
+  beginErrand(props.owner, props.step)
+  emit('pressed')
+}
 </script>
 
 <template>
@@ -37,7 +42,7 @@ const terms = computed((): string => {
       :words="step.outside === 'manager' ? '选聘物业已在线下办过' : undefined"
       @done="$emit('changed')"
     />
-    <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="beginErrand(owner, step)">
+    <RouterLink v-if="step.allowed" class="button go" :to="step.link" @click="begin">
       {{ step.button }}<LineIcon name="arrow-right" />
     </RouterLink>
     <span v-else class="tag wait">{{ isCheck ? '等待复核' : `等待${CODES.role[step.role]}办理` }}</span>

@@ -38,7 +38,7 @@ function describe(index: number): string {
         :is="opened === undefined ? 'span' : 'button'"
         class="stage"
         :aria-expanded="opened === undefined ? undefined : i === opened"
-        @click="$emit('open', i)"
+        v-on="opened === undefined ? {} : { click: () => $emit('open', i) }"
       >
         <span v-if="i < now && !isLacking(i)" class="rung" role="img" aria-label="已办完"
           ><LineIcon name="check"
