@@ -104,7 +104,9 @@ const prints = computed(() => {
     <button v-if="can('correct_finished')" @click="ask('acceptance')">登记验收和移交</button>
     <button @click="ask('facts')">项目详情</button>
     <!-- The county has no act that completes a step, and a step that was sent back needs the street. -->
-    <button v-if="ready && (!can('edit') || step?.sent_back)" @click="ask('complete_step')">确认完成“{{ nameStep(ready) }}”</button>
+    <button v-if="ready && (!can('edit') || step?.sent_back)" @click="ask('complete_step')">
+      确认完成“{{ nameStep(ready) }}”
+    </button>
     <DeedButton
       v-if="can('pass') && step"
       words="先行通过"

@@ -35,7 +35,11 @@ function copyForGroup(): void {
       <view v-if="rooms" class="sub">{{ rooms }}</view>
       <view>{{ next.hint }}</view>
       <view v-for="landing in landings" :key="landing[0].room" class="landing">
-        <view v-for="door in landing" :key="door.room" :class="['landing-door', door.state === 'open' ? 'door-open' : '', door.state === 'free' ? 'door-free' : '']">
+        <view
+          v-for="door in landing"
+          :key="door.room"
+          :class="['landing-door', door.state === 'open' ? 'door-open' : '', door.state === 'free' ? 'door-free' : '']"
+        >
           <view>{{ door.room }}</view>
           <view class="door-state">{{ door.state === 'done' ? '✓ ' : '' }}{{ door.words }}</view>
         </view>
