@@ -283,13 +283,8 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 				return err
 			}
 		}
-		for _, table := range []string{"project_readings", "project_steps"} {
-			if err := tx.Exec("DELETE FROM "+table+" WHERE project_id = ?", p.ID).Error; err != nil {
-				return fmt.Errorf("empty %s of project %s: %w", table, p.ID, err)
-			}
-		}
-		if err := tx.Exec("DELETE FROM projects WHERE id = ?", p.ID).Error; err != nil {
-			return fmt.Errorf("withdraw project %s: %w", p.ID, err)
+		if err := deleteProject(tx, p.ID); err != nil {
+			return err
 		}
 		if err := s.dropEmptyZone(tx, held); err != nil {
 			return err
@@ -299,6 +294,16 @@ func (s *Service) Withdraw(ctx context.Context, caller model.Caller, p *model.Pr
 		}
 		return s.Audit.RecordOn(ctx, tx, caller, model.EditProjects, held, "withdraw", held.Number+"："+reason)
 	})
+}
+
+// deleteProject deletes a project with its readings and its automatic steps.
+func deleteProject(tx *gorm.DB, id string) error {
+	for _, table := range []string{"project_readings", "project_steps"} {
+		if err := tx.Exec("DELETE FROM "+table+" WHERE project_id = ?", id).Error; err != nil {
+			return fmt.Errorf("empty %s of project %s: %w", table, id, err)
+		}
+	}
+	return store.Exec(tx, "withdraw project "+id, "DELETE FROM projects WHERE id = ?", id)
 }
 
 // lockProject locks a project's row and returns the project. It returns ErrStopped if the project has been stopped.
