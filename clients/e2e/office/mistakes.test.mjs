@@ -7,11 +7,10 @@ import { pressCaseButton } from '../county/steps.mjs'
 import { thisYear } from '../dates.mjs'
 import { deskOf } from './desk.mjs'
 import { call, logIn } from './staff.mjs'
-import { choosePublicity, fill, fillTimes, inspect } from './tasks.mjs'
+import { choosePublicity, fill, fillTimes, inspect, PICTURE } from './tasks.mjs'
 import { openSettings } from './menus.mjs'
 
 const at = deskOf('street', 'admin')
-const SHEET = new URL('testdata/roster.xlsx', import.meta.url).pathname
 
 test('a notice needs an audience, and the whole street is seen before it is sent', async () => {
   const { page, dialog, click, send } = await at('street', '/notices/new')
@@ -21,7 +20,7 @@ test('a notice needs an audience, and the whole street is seen before it is sent
   await page.getByText('请先选择发布范围').waitFor()
   await fill(page, { '附件（': { name: '旧.docx', mimeType: 'application/msword', buffer: Buffer.from('{\\rtf1}') } })
   await page.getByText('请先另存').waitFor()
-  await fill(page, { '附件（': SHEET, 发布范围: '全部居民' })
+  await fill(page, { '附件（': PICTURE, 发布范围: '全部居民' })
   await click('发布公示')
   await dialog.getByText(/鼓场街道（全街道），共 [\d,]+ 户/).waitFor()
   await inspect(page, 'notice-confirm')

@@ -42,7 +42,9 @@ export async function send(request: Request): Promise<Response> {
     answer = await fetchFromServer(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
-  if (write && answer.ok && !READ_BY_POST.test(new URL(request.url).pathname)) writeCount.value++
+  const { pathname } = new URL(request.url)
+  const isLogOut = pathname === LOG_IN && request.method === 'DELETE' // nothing can be read after it
+  if (write && answer.ok && !isLogOut && !READ_BY_POST.test(pathname)) writeCount.value++
   return answer
 }
 
