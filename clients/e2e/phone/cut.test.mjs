@@ -131,7 +131,7 @@ const writes = {
     act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /notices/{id}/read': async (r) => ({
-    ...(await aTenant(r)), page: 'notice/detail?id=' + (await theNotice(r, 'meeting')).id, kept: 'notices_read',
+    ...(await aTenant(r)), page: 'notice/detail?id=' + (await theNotice(r, 'meeting')).id, kept: 'notices_read', is: (n) => n.notice.includes('动员会'),
     act: async (p) => (await p.tap('知道了'), p.tap('拒绝')), held: '1件事还没有交上去，有网时会自动交', again: openHome, counts: nothingWaits,
   }),
   'POST /complaints': async (r) => ({
@@ -257,7 +257,7 @@ const writes = {
 const others = [
   'PUT /motions/{id}/ballots/{voter_id}', 'DELETE /auth/session', 'DELETE /me', 'POST /complaint-suggestions', 'POST /file-links',
   'PUT /surveys/{id}/draft', 'POST /me/subscriptions', 'POST /inbox/read', 'POST /inbox/{id}/read',
-  'POST /public/phone-checks', 'POST /public/script-errors',
+  'POST /public/phone-checks', 'POST /public/script-errors', 'POST /units/{unit_id}/lift-trial',
 ]
 
 test('every write of the phone is known here', () => {

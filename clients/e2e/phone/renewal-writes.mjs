@@ -135,6 +135,27 @@ export const renewalWrites = {
       kept: 'lift_intents',
     }
   },
+  'PUT /units/{unit_id}/organiser': async () => {
+    const { homes, unit } = await ownLift()
+    const owner = await made.residentOf(homes.at(-1).id)
+    return {
+      ...owner,
+      page: 'lift/organiser?id=' + unit.id,
+      act: taps('我愿意牵头'),
+      counts: '等社区确认',
+      kept: 'lift_organisers',
+    }
+  },
+  'PUT /lift-plans/{id}/compensation/{property_id}': async () => {
+    const { plan, homes } = await ownLift()
+    return {
+      ...(await made.residentOf(homes[0].id)),
+      page: `lift/consent?id=${plan.id}&about=compensation`,
+      act: taps(/^\s*接受/),
+      counts: '记下了，您家接受补偿',
+      kept: 'lift_compensations',
+    }
+  },
   'POST /units/{unit_id}/lift-campaigns': async () => {
     const starter = await newcomer(2)
     const intent = `/units/${starter.unit.id}/lift-intents/${starter.home}`

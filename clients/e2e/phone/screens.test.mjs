@@ -40,7 +40,8 @@ for (const [openid, list] of Object.entries({ ...(await allScreens()), ...(await
       const before = p.seen.calls.length
       await p.go(route)
       await p.settled()
-      faults.push(...tooManyCalls(filling(p.seen.calls.slice(before))).map((f) => `${screen}: ${f}`))
+      const most = route.startsWith('lift/steps') ? 4 : 3 // an owner's row about the organiser follows the page
+      faults.push(...tooManyCalls(filling(p.seen.calls.slice(before)), most).map((f) => `${screen}: ${f}`))
       for (const step of steps) {
         await (typeof step === 'function' ? step(p) : p.tap(step))
         if (screen !== '16b-slow') await p.settled()
