@@ -3,8 +3,6 @@ package projects
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"strings"
 
 	"gorm.io/gorm"
 
@@ -146,7 +144,7 @@ func (s *Service) followBatch(tx *gorm.DB, held, row *model.Project) (err error)
 		return nil
 	}
 	if row.Name == held.Name {
-		row.Name = strings.Replace(row.Name, fmt.Sprint(held.BatchYear, nameEnding), fmt.Sprint(row.BatchYear, nameEnding), 1)
+		row.Name = nameInBatch(held, row.BatchYear)
 	}
 	if row.Number == held.Number && givenNumber.MatchString(row.Number) {
 		row.Number, err = s.nextNumber(tx, held.AreaCode, row.BatchYear)

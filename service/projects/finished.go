@@ -78,13 +78,18 @@ func (v *View) isBatchedByAcceptance() bool {
 		strings.HasSuffix(v.Name, year+nameEnding) && givenNumber.MatchString(v.Number)
 }
 
+// nameInBatch returns a project's name with another batch year, if the name has its year in the usual place.
+func nameInBatch(p *model.Project, year int) string {
+	return strings.Replace(p.Name, fmt.Sprint(p.BatchYear, nameEnding), fmt.Sprint(year, nameEnding), 1)
+}
+
 // moveToBatch moves a renewal project to the batch (批次) of another year. It gives the project a new number in that
 // year, and updates the year in the project's name. An automatic project becomes an imported one.
 func (s *Service) moveToBatch(ctx context.Context, caller model.Caller, v *View, year int) (*View, error) {
 	return store.Do(ctx, s.DB, func(tx *gorm.DB) (_ *View, err error) {
 		e := v.Entry
 		e.BatchYear = year
-		e.Name = strings.Replace(v.Name, fmt.Sprint(v.BatchYear, nameEnding), fmt.Sprint(year, nameEnding), 1)
+		e.Name = nameInBatch(&v.Project, year)
 		if year != v.BatchYear {
 			if e.Number, err = s.nextNumber(tx, v.AreaCode, year); err != nil {
 				return nil, err

@@ -19,11 +19,16 @@ type Investment struct {
 	ByGroup         map[model.MoneyGroup]quantity.Fen
 }
 
-func newInvestment(b Budget) Investment {
+func (b Budget) sumByGroup() map[model.MoneyGroup]quantity.Fen {
 	byGroup := map[model.MoneyGroup]quantity.Fen{}
 	for _, source := range model.InvestedSources {
 		byGroup[source.Group] += b.Money[source.Source]
 	}
+	return byGroup
+}
+
+func newInvestment(b Budget) Investment {
+	byGroup := b.sumByGroup()
 	return Investment{Total: b.Total, Treasury: byGroup[model.FromTreasury], HasSources: b.sumSources() > 0,
 		ByGroup: byGroup}
 }

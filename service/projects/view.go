@@ -81,13 +81,7 @@ func (v *View) CurrentStep() project.Step {
 
 // Planned returns the project's planned money from one group of funding sources.
 func (v *View) Planned(group model.MoneyGroup) quantity.Fen {
-	sum := quantity.Fen(0)
-	for _, source := range model.InvestedSources {
-		if source.Group == group {
-			sum += v.Money[source.Source]
-		}
-	}
-	return sum
+	return v.ownBudget().sumByGroup()[group]
 }
 
 // ListWaivers returns the completed steps whose unmet conditions the county waived (放行).

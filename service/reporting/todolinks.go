@@ -3,6 +3,8 @@ package reporting
 import (
 	"net/url"
 	"regexp"
+
+	"gongdi/model/rule/project"
 )
 
 // pages lists the console addresses at which a kind of task is done, the most specific first. A name in braces stands
@@ -84,7 +86,7 @@ func linkToDeadline(kind, id, estateID string) string {
 	case "survey":
 		return "/surveys/" + id
 	case "project":
-		return "/estates/" + estateID + "?project=" + id
+		return project.Link(estateID, id)
 	case "committee":
 		return "/estates/" + id + "/committee"
 	case "complaint":
