@@ -7,6 +7,7 @@ import { after } from 'node:test'
 import { isDeepStrictEqual } from 'node:util'
 import { makeClock } from '../clock.mjs'
 import { serve } from './serve.mjs'
+import { watchClicks } from './watch.mjs'
 
 const clerk = { username: 'clerk', role: 'street', area: '520523001', password: 'Wen-Teng-2027-1' }
 
@@ -40,7 +41,7 @@ after(async () => {
 const isOfTheTest = (words) => words.includes('备份') || words.startsWith('重新登录之前')
 export let clicks = 0
 export const warnings = new Set()
-await page.exposeFunction('reportClick', () => clicks++)
+await watchClicks(page, () => clicks++)
 await page.exposeFunction('reportWarning', (words) => isOfTheTest(words) || warnings.add(words))
 /** The lines that a screen has shown, outside 更多, with a word of an owners' vote. */
 export const linesOfAVote = new Set()
@@ -49,9 +50,8 @@ await page.exposeFunction('reportScreen', (words) => {
   for (const line of words.split('\n')) if (WORDS_OF_A_VOTE.test(line)) linesOfAVote.add(line)
 })
 await page.addInitScript(() => {
-  const { document, MutationObserver, reportClick, reportScreen, reportWarning } = globalThis
+  const { document, MutationObserver, reportScreen, reportWarning } = globalThis
   globalThis.requestIdleCallback = () => 0 // the console preloads no other pages
-  globalThis.addEventListener('pointerdown', () => reportClick(), true)
   function report() {
     document
       .querySelectorAll('[role=alert], .told:not(.ok), dialog .amber, dialog .late')

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
 import { serve } from './serve.mjs'
+import { watchClicks, watchPaths } from './watch.mjs'
 
 const MOST_CLICKS = 18
 const WINDOW = { width: 1366, height: 768 }
@@ -37,9 +38,8 @@ after(async () => {
 
 let clicks = 0
 const visited = new Set()
-await page.exposeFunction('reportClick', () => clicks++)
-await page.addInitScript(() => globalThis.addEventListener('pointerdown', () => globalThis.reportClick(), true))
-page.on('framenavigated', (frame) => visited.add(new URL(frame.url()).hash.replace(/^#|\?.*/g, '')))
+await watchClicks(page, () => clicks++)
+watchPaths(page, visited)
 
 const newToken = async () => (await ask('POST', '/staff/session', { username: 'clerk', password: PASSWORD })).token
 const asClerk = async (method, path, body) => ask(method, '/staff' + path, body, await newToken())

@@ -10,6 +10,7 @@ import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
 import { scan } from './camera.mjs'
 import { serve } from './serve.mjs'
+import { watchClicks } from './watch.mjs'
 
 const MOST_TAPS = 12
 const MOST_CLICKS = 3
@@ -46,8 +47,7 @@ after(async () => {
 })
 
 let clicks = 0
-await page.exposeFunction('reportClick', () => clicks++)
-await page.addInitScript(() => globalThis.addEventListener('pointerdown', () => globalThis.reportClick(), true))
+await watchClicks(page, () => clicks++)
 
 const newToken = async () => (await ask('POST', '/staff/session', credentials)).token
 const read = async (path) => ask('GET', '/staff' + path, undefined, await newToken())

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict'
 import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
 import { serve } from './serve.mjs'
+import { watchClicks, watchPaths } from './watch.mjs'
 
 const MOST_CLICKS = 20
 const CLICKED = ['已经核对', '结论'] // the fields that count themselves
@@ -35,9 +36,8 @@ after(async () => {
 let clicks = 0
 const visited = new Set()
 const stepsSeen = []
-await page.exposeFunction('reportClick', () => clicks++)
-await page.addInitScript(() => globalThis.addEventListener('pointerdown', () => globalThis.reportClick(), true))
-page.on('framenavigated', (frame) => visited.add(new URL(frame.url()).hash.replace(/^#|\?.*/g, '')))
+await watchClicks(page, () => clicks++)
+watchPaths(page, visited)
 
 const dialog = page.getByRole('dialog')
 const strip = page.getByRole('region', { name: '下一步' })

@@ -6,6 +6,7 @@ import { once } from 'node:events'
 import { after, test } from 'node:test'
 import { makeClock } from '../clock.mjs'
 import { serve } from './serve.mjs'
+import { watchClicks, watchPaths } from './watch.mjs'
 
 const MOST_CLICKS = 30
 const WINDOW = { width: 1366, height: 768 }
@@ -53,9 +54,8 @@ const visited = new Set()
 async function sitDown(username) {
   const { page, seen } = await open(WINDOW, {}, launched)
   page.setDefaultTimeout(30_000)
-  await page.exposeFunction('reportClick', () => clicks++)
-  await page.addInitScript(() => globalThis.addEventListener('pointerdown', () => globalThis.reportClick(), true))
-  page.on('framenavigated', (frame) => visited.add(new URL(frame.url()).hash.replace(/^#|\?.*/g, '')))
+  await watchClicks(page, () => clicks++)
+  watchPaths(page, visited)
   const press = (name, within = page) => within.getByRole('button', { name, exact: true }).click()
   return {
     page,
