@@ -37,12 +37,12 @@ export async function send(request: Request): Promise<Response> {
   if (isUnattended()) request.headers.set('X-Unattended', 'true')
   const again = request.clone()
   let answer = await fetchFromServer(withToken(request))
-  if (new URL(request.url).pathname !== LOG_IN && (await needsLogIn(answer))) {
+  const { pathname } = new URL(request.url)
+  if (pathname !== LOG_IN && (await needsLogIn(answer))) {
     await waitForLogIn()
     answer = await fetchFromServer(withToken(again))
   }
   if (answer.status < 500) unanswered.delete(write)
-  const { pathname } = new URL(request.url)
   const isLogOut = pathname === LOG_IN && request.method === 'DELETE' // nothing can be read after it
   if (write && answer.ok && !isLogOut && !READ_BY_POST.test(pathname)) writeCount.value++
   return answer

@@ -25,7 +25,7 @@ const { form } = edit
 const files = ref<File[]>([])
 
 async function store() {
-  const body = { on: form.on, works_done_bp: Math.round(Number(form.progress) * 100), paid_bp: toBasisPoints(form.paid), text: form.text, file_ids: await uploadFiles(files.value) }
+  const body = { on: form.on, works_done_bp: toBasisPoints(Number(form.progress))!, paid_bp: toBasisPoints(form.paid), text: form.text, file_ids: await uploadFiles(files.value) }
   await addReport(edit, body)
 }
 </script>
