@@ -10,12 +10,11 @@ import (
 	"gongdi/api/apitest"
 )
 
-// wantProposals checks a vote's proposed roll corrections, each as its kinds of change, and returns their paths.
-func (s *street) wantProposals(motion string, want ...string) (paths []string) {
+// listProposals returns a vote's proposed roll corrections, each as its kinds of change, and their paths.
+func (s *street) listProposals(motion string) (proposals, paths []string) {
 	s.T.Helper()
 	path := staffMotion(motion) + "/roll-corrections"
 	list := s.Get(s.clerk, path).Want(200)
-	var got, listed []string
 	for i := range list.Items("items") {
 		if list.Text("items", i, "status") != "proposed" {
 			continue
@@ -24,18 +23,18 @@ func (s *street) wantProposals(motion string, want ...string) (paths []string) {
 		for home := range list.Items("items", i, "changes") {
 			kinds = append(kinds, strings.Trim(fmt.Sprint(list.At("items", i, "changes", home, "kinds")), "[]"))
 		}
-		got = append(got, strings.Join(kinds, ", "))
-		listed = append(listed, path+"/"+list.Text("items", i, "id"))
+		proposals = append(proposals, strings.Join(kinds, ", "))
+		paths = append(paths, path+"/"+list.Text("items", i, "id"))
 	}
-	// Proposals of the same millisecond are listed in any order.
-	if !slices.Equal(slices.Sorted(slices.Values(got)), slices.Sorted(slices.Values(want))) {
-		s.T.Fatalf("the proposals are %q, want %q: %s", got, want, list.Raw)
-	}
-	for _, kinds := range want {
-		i := slices.Index(got, kinds)
-		paths = append(paths, listed[i])
-		got = slices.Delete(got, i, i+1)
-		listed = slices.Delete(listed, i, i+1)
+	return proposals, paths
+}
+
+// wantProposals checks a vote's proposed roll corrections and their order, and returns their paths.
+func (s *street) wantProposals(motion string, want ...string) []string {
+	s.T.Helper()
+	got, paths := s.listProposals(motion)
+	if !slices.Equal(got, want) {
+		s.T.Fatalf("the proposals are %q, want %q", got, want)
 	}
 	return paths
 }
@@ -386,7 +385,14 @@ func TestRunningVotesGetTheirProposalsAtTheUpgrade(t *testing.T) {
 		for range 2 {
 			apitest.Check(t, w.Voting.Roll.BackfillProposals(t.Context()))
 		}
-		proposals := w.wantProposals(vote, "add, add, add", "area")
+		kinds, proposals := w.listProposals(vote)
+		if !slices.IsSorted(kinds) { // One transaction stores both, often in the same millisecond.
+			slices.Reverse(kinds)
+			slices.Reverse(proposals)
+		}
+		if want := []string{"add, add, add", "area"}; !slices.Equal(kinds, want) {
+			t.Fatalf("the proposals are %q, want %q", kinds, want)
+		}
 		w.Post(w.clerk, proposals[0]+"/apply", nil).Code(403, "own_correction")
 		w.Post(w.second, proposals[1]+"/apply", nil).Code(403, "own_correction")
 		w.Post(w.second, proposals[0]+"/apply", nil).Want(200)
