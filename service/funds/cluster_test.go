@@ -13,7 +13,7 @@ import (
 	"gongdi/model/quantity"
 )
 
-// TestOnAClusterALedgerIsNotOverspent has an expense for all that is there checked on
+// TestOnAClusterALedgerIsNotOverspent has an expense for all that is there entered and checked on
 // each node at once: one of them is booked.
 func TestOnAClusterALedgerIsNotOverspent(t *testing.T) {
 	nodes := dbtest.Cluster(t)
@@ -26,22 +26,18 @@ func TestOnAClusterALedgerIsNotOverspent(t *testing.T) {
 		var h households
 		h.booked(first, of, h.pledge(first, of, model.PledgeMade, 1000), model.Receipt, "", 1000)
 		h.keep(t, nodes[0])
-		vouchers := make([]*model.Voucher, len(nodes))
-		for i := range nodes {
-			v, err := first.Spend(t.Context(), clerk, &Purpose{Purpose: of, EstateID: of.ID, AreaCode: "520523001"}, Entry{
-				Source: model.Cash, Amount: 1000, OnDate: quantity.DateOf(first.Now()), Reference: fmt.Sprint(i)})
-			if err != nil {
-				t.Fatal(err)
-			}
-			vouchers[i] = v
-		}
 		var spent sync.WaitGroup
 		var booked atomic.Int64
 		for i, db := range nodes {
 			s := *first
 			s.DB = db
 			spent.Go(func() {
-				switch _, err := s.Check(t.Context(), colleague, vouchers[i]); {
+				v, err := s.Spend(t.Context(), clerk, &Purpose{Purpose: of, EstateID: of.ID, AreaCode: "520523001"}, Entry{
+					Source: model.Cash, Amount: 1000, OnDate: quantity.DateOf(s.Now()), Reference: fmt.Sprint(i)})
+				if err == nil {
+					_, err = s.Check(t.Context(), colleague, v)
+				}
+				switch {
 				case err == nil:
 					booked.Add(1)
 				case !errors.Is(err, ErrAboveAssets):
